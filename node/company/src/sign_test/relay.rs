@@ -5,11 +5,16 @@ use allod_core::{
     doctor::Check,
     http_client::Route,
     relay::{
-        client::RelayClient,
-        json::{RefusalBody, RelayInfo},
+        client::{RelayClient, RelayError},
+        json::{ProblemCode, RefusalBody, RelayInfo},
     },
 };
-use allod_protocol::{peer::pairing::invitation::parse_scanned, step::command::CodeView};
+use allod_platform::rng;
+use allod_protocol::{
+    model::{limits::POST_MAX_BYTES, relay::MailboxSecret},
+    peer::pairing::invitation::parse_scanned,
+    step::command::CodeView,
+};
 use axum::http::{Method, Request, Response, header};
 
 use super::browser::{Browser, TIMEOUT, header_of};
@@ -35,6 +40,9 @@ pub(super) async fn check(
     let browser = Browser::new(NAME, url.as_str(), proxy);
     if let Err(problem) = call(&browser, url.as_str(), origin).await {
         return problem;
+    }
+    if let Err(id) = probe_proxy(client).await {
+        return browser.problem(id);
     }
 
     for code in codes.iter().filter(|code| code.relays.contains(url)) {
@@ -79,6 +87,28 @@ async fn call(browser: &Browser, url: &str, origin: &str) -> Result<(), Check> {
         }
     }
     Ok(())
+}
+
+/// Checks that a secret and the largest post reach the relay. Neither call stores anything. The
+/// error is the id of the finding.
+async fn probe_proxy(client: &RelayClient) -> Result<(), &'static str> {
+    let secret = MailboxSecret::random(&mut rng());
+    match client.fetch_backup_version(&secret).await {
+        Err(RelayError::Refused {
+            code: ProblemCode::Forbidden,
+            ..
+        })
+        | Err(RelayError::NotARelay) => return Err("sign-relay-no-secret"),
+        Ok(_) | Err(RelayError::Refused { .. }) => {}
+        Err(_) => return Err("sign-unanswered"),
+    }
+
+    // No post begins with this byte, so the relay reads the whole body and refuses it.
+    let largest = vec![u8::MAX; POST_MAX_BYTES];
+    match client.post_to_mailbox(secret.name(), largest).await {
+        Err(RelayError::Refused { code, .. }) if code != ProblemCode::TooLarge => Ok(()),
+        _ => Err("sign-relay-small-posts"),
+    }
 }
 
 fn allows<T>(answer: &Response<T>, origin: &str) -> bool {

@@ -210,7 +210,7 @@ fn a_sign_works_once_it_has_an_app_and_a_relay_and_doctor_repeats_the_test() {
 }
 
 #[test]
-fn a_relay_whose_proxy_has_begun_to_refuse_posts_fails_the_test() {
+fn a_relay_whose_proxy_has_begun_to_hold_something_back_fails_the_test() {
     require_tools(&["caddy"]);
     let world = World::new(Engine::Sled);
     let shop = world.company("shop");
@@ -228,9 +228,17 @@ fn a_relay_whose_proxy_has_begun_to_refuse_posts_fails_the_test() {
     assert_eq!(findings(&shop, "code test").1[1], "sign-this-computer");
 
     drop(proxy);
-    let read_only = format!("@writes method POST PUT\nrespond @writes 403\n{pass_on}");
-    let _proxy = Host::caddy_with(&world, outer_port, &read_only);
-    assert_eq!(findings(&shop, "code test").1[1], "sign-relay-read-only");
+    for (setting, finding) in [
+        (
+            "@writes method POST PUT\nrespond @writes 403",
+            "sign-relay-read-only",
+        ),
+        ("request_header -Authorization", "sign-relay-no-secret"),
+        ("request_body {\nmax_size 1MiB\n}", "sign-relay-small-posts"),
+    ] {
+        let _proxy = Host::caddy_with(&world, outer_port, &format!("{setting}\n{pass_on}"));
+        assert_eq!(findings(&shop, "code test").1[1], finding);
+    }
 }
 
 #[test]
