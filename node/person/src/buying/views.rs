@@ -10,6 +10,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     relay::client::RelayClient,
 };
+use allod_finance::Books;
 use allod_messages::quotable;
 use allod_protocol::{
     exchanges::quote_requests::{
@@ -29,6 +30,7 @@ use super::{
     sellers::seller_label,
     switches::Switches,
 };
+use crate::companies::peer_cache;
 
 /// One of the user's relays.
 pub struct OwnRelay {
@@ -79,12 +81,13 @@ pub async fn load_own_relays(api: &Api) -> Reply<Vec<OwnRelay>> {
 }
 
 /// Whether offers can come: from the market of a relay, or from a connected company.
-pub async fn has_offer_source(api: &Api) -> Reply<bool> {
+pub async fn has_offer_source(api: &Api, books: &Books) -> Reply<bool> {
     if !relays::own_relays::clients(api).await?.is_empty() {
         return Ok(true);
     }
 
-    let peers = api.output(command::Peers {}).await?;
+    // Most screens ask this, so it must not read every relationship.
+    let peers = peer_cache::load_peers(api, books).await?;
     Ok(peers.iter().any(|peer| {
         peer.kind == Some(command::NodeKind::Company) && peer.state == command::PeerState::Paired
     }))

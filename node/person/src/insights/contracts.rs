@@ -57,7 +57,7 @@ pub async fn load_overview(api: &Api) -> Reply<ContractOverview> {
     let mut labels = load_ambiguous_labels(api, books).await?;
     let mut guessed_names = guess_names(books, &labels);
     let cancellations = Cancellation::load_all(api, books).await?;
-    let has_offer_source = has_offer_source(api).await?;
+    let has_offer_source = has_offer_source(api, books).await?;
 
     // The records begin with the contracts of the books, in their order.
     let mut contracts = Vec::new();
