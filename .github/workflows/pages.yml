@@ -12,7 +12,7 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     # As in release.yml, so that both give the same checksums. No third party's action runs in this job.
-    container: rust:1.95-bookworm
+    container: rust:1.100-bookworm
     steps:
       - uses: actions/checkout@v4
         with:

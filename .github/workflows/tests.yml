@@ -16,7 +16,7 @@ jobs:
     timeout-minutes: 120
     # The tests make networks and disks of their own, and the tools are those of Debian 12.
     container:
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --privileged --init
     steps:
       - uses: actions/checkout@v4
@@ -27,11 +27,14 @@ jobs:
           micromamba-version: 2.9.0-0
           init-shell: none
           micromamba-binary-path: /usr/local/bin/micromamba
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - run: |
           git config --global --add safe.directory "$PWD"
           rustup component add clippy rustfmt
           apt-get update -qq
-          apt-get install -y -qq --no-install-recommends python3-pip python3-venv npm chromium chromium-driver
+          apt-get install -y -qq --no-install-recommends python3-pip python3-venv chromium chromium-driver
       - run: .ci/run
 
   # The tests with real processes need Linux. Here run those of the lower crates, and the whole job.
@@ -53,7 +56,7 @@ jobs:
       - uses: actions/setup-python@v5
         with:
           python-version: "3.11"
-      - run: rustup toolchain install 1.95 --profile minimal && rustup default 1.95
+      - run: rustup toolchain install 1.100 --profile minimal && rustup default 1.100
       - run: cargo test --locked -p allod-crypto -p allod-protocol -p allod-platform --lib
       - run: cargo test --locked -p allod-crypto -p allod-protocol --test vectors
       - run: cargo build --locked --release

@@ -20,7 +20,7 @@ jobs:
     timeout-minutes: 180
     # The tests make networks and disks of their own, and the tools are those of Debian 12.
     container: &debian
-      image: rust:1.95-bookworm
+      image: rust:1.100-bookworm
       options: --privileged --init
     steps:
       - &checkout
@@ -34,6 +34,10 @@ jobs:
           micromamba-version: 2.9.0-0
           init-shell: none
           micromamba-binary-path: /usr/local/bin/micromamba
+      - &node
+        uses: actions/setup-node@v4
+        with:
+          node-version: 26
       - &tools
         run: |
           git config --global --add safe.directory "$PWD"
@@ -55,5 +59,6 @@ jobs:
     steps:
       - *checkout
       - *micromamba
+      - *node
       - *tools
       - run: cargo xtask long ${{ matrix.part }}

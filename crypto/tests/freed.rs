@@ -11,6 +11,7 @@ use std::{
     alloc::{GlobalAlloc, Layout, System},
     cell::Cell,
     convert::Infallible,
+    hint::black_box,
 };
 
 use allod_crypto::{
@@ -56,7 +57,8 @@ static LOOKING: Looking = Looking;
 fn left_by<T>(wanted: &[u8], work: impl FnOnce() -> T) -> usize {
     FOUND.set(0);
     WANTED.set(Some(*wanted.first_chunk().expect("twelve bytes")));
-    drop(work());
+    // The optimiser would otherwise leave out an allocation that nobody reads.
+    drop(black_box(work()));
     WANTED.set(None);
     FOUND.get()
 }

@@ -1,9 +1,8 @@
-// Keeps a file equal to what a shop's customers lend. It needs Node 20.10, TypeScript and @types/node.
+// Keeps a file equal to what a shop's customers lend. It needs Node.js 26, and nothing else.
 //
 //     allod admin system add crm
 //     allod admin key add crm --system crm --scope feed read:delivery
-//     tsc --strict --module nodenext --types node follow_customers.mts
-//     ALLOD_GATEWAY=http://127.0.0.1:8470 ALLOD_KEY=allod_… node follow_customers.mjs copy.json
+//     ALLOD_GATEWAY=http://127.0.0.1:8470 ALLOD_KEY=allod_… node follow_customers.mts copy.json
 
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -96,7 +96,6 @@ enum CliCommand {
 }
 
 /// Runs the program with the process's arguments.
-#[must_use]
 pub fn main() -> ExitCode {
     let raw_arguments: Vec<OsString> = std::env::args_os().skip(1).collect();
     if let [verb, job] = raw_arguments.as_slice()

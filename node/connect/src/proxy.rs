@@ -35,7 +35,10 @@ impl Proxy {
         };
 
         let any_host = Uri::from_static("https://any.invalid");
-        let proxy = Matcher::builder().all(url).build().intercept(&any_host);
+        let proxy = Matcher::builder()
+            .all(url)
+            .build_lossy()
+            .intercept(&any_host);
         proxy.map(Self).filter(|proxy| !proxy.host().is_empty())
     }
 

@@ -95,7 +95,7 @@ impl Variables {
         // The library's `*` matches no IP address.
         let excepts_all = self.no_proxy.split(',').any(|entry| entry.trim() == "*");
         let matcher = Matcher::builder().all("any.invalid").no(&self.no_proxy);
-        !excepts_all && matcher.build().intercept(target).is_some()
+        !excepts_all && matcher.build_lossy().intercept(target).is_some()
     }
 }
 

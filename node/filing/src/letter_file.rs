@@ -185,7 +185,7 @@ mod tests {
         };
         let draft = render_file(&letter, "eml", &[]);
         let mail = allod_formats::mime::parse(&draft).unwrap();
-        assert_eq!(mail.header("Bcc"), None);
+        assert!(!mail.headers().contains("Bcc"));
         assert!(mail.subject().unwrap().starts_with("Doğan"));
 
         let link = mailto(&Letter {

@@ -260,7 +260,7 @@ fn extract_text(start: &[u8]) -> String {
         return String::new();
     }
     match allod_formats::mime::parse(start) {
-        Some(mail) if mail.header("MIME-Version").is_some() => {
+        Some(mail) if mail.headers().contains("MIME-Version") => {
             allod_formats::mime::readable_text(&mail)
         }
         _ => String::from_utf8_lossy(start).into_owned(),

@@ -29,3 +29,7 @@ pub mod mime;
 pub mod qr;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod reply;
+
+// The manifest names this crate only to turn on a feature.
+#[cfg(target_arch = "wasm32")]
+use getrandom as _;

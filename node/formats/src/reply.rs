@@ -13,7 +13,7 @@ use std::io::{self, Cursor, Read, Seek};
 use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped, Stream};
 use allod_text::untrusted::{plain, plain_lines};
 use itertools::Itertools;
-use mail_parser::{Message, MimeHeaders};
+use mail_parser::Message;
 use serde::{Deserialize, Serialize};
 
 pub use self::delivery::Delivery;
@@ -112,8 +112,8 @@ impl MailContents {
         };
 
         contents.collect_text_and_files(&mail);
-        for part in mail.parts.iter().filter(|part| !part.is_multipart()) {
-            let mut bytes = mime::part_bytes(&mail, part).unwrap_or_default();
+        for part in mail.root().parts().filter(|part| !part.is_multipart()) {
+            let mut bytes = part.decoded().into_owned();
             contents.record_quotes(search_terms, &bytes);
 
             // A report returns a mail or its headers, whose subject may be encoded. The last line
@@ -129,10 +129,7 @@ impl MailContents {
 
         // Mail servers often cut or garble the mail that they return, and their report must still
         // be read.
-        let body = mail
-            .parts
-            .first()
-            .and_then(|root| bytes.get(root.offset_body as usize..));
+        let body = bytes.get(mail.root_part().offset_body() as usize..);
         let body = String::from_utf8_lossy(body.unwrap_or_default());
         contents.delivery = delivery::parse_report(&mail, &body, &contents.text);
         if contents.delivery.is_some() && contents.text.trim().is_empty() {
@@ -155,7 +152,7 @@ impl MailContents {
     }
 
     /// Fills in the mail's text and its attached files. Inline logos, digital signatures and empty
-    /// parts are left out, and a part that can't be decoded sets `is_cut`.
+    /// parts are left out.
     fn collect_text_and_files(&mut self, mail: &Message<'_>) {
         self.text = mime::readable_text(mail);
         for part in mail.attachments() {
@@ -173,26 +170,24 @@ impl MailContents {
                     "file"
                 });
 
-            match mime::part_bytes(mail, part) {
-                _ if is_logo || media.ends_with("-signature") => {}
-                Some(bytes) if bytes.is_empty() => {}
-                // The parser gives up a part whose boundary is wrong or missing, but a person can
-                // still read it.
-                Some(bytes)
-                    if part.attachment_name().is_none() && !is_attached && is_prose(&media) =>
-                {
-                    if self.text.trim().is_empty() {
-                        self.text = part
-                            .text_contents()
-                            .map_or_else(|| String::from_utf8_lossy(&bytes), Into::into)
-                            .into();
-                    }
+            let bytes = part.decoded();
+            if is_logo || media.ends_with("-signature") || bytes.is_empty() {
+                continue;
+            }
+
+            // A text without a name is no file, even where the parser does not count it as the body.
+            if part.attachment_name().is_none() && !is_attached && is_prose(&media) {
+                if self.text.trim().is_empty() {
+                    self.text = part
+                        .text()
+                        .unwrap_or_else(|| String::from_utf8_lossy(&bytes))
+                        .into();
                 }
-                Some(bytes) => self.files.push(Attachment {
+            } else {
+                self.files.push(Attachment {
                     name: name.to_owned(),
-                    bytes,
-                }),
-                None => self.is_cut = true,
+                    bytes: bytes.into_owned(),
+                });
             }
         }
     }

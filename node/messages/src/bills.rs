@@ -15,7 +15,7 @@ use allod_text::{
 };
 use itertools::{Itertools, chain};
 use jiff::civil::Date;
-use maud::Markup;
+use maud::Html;
 
 use crate::{
     Argument, Lang, Message,
@@ -466,7 +466,7 @@ impl<'w> Worded<'w> {
     }
 
     /// Renders the message with this id about the document, as HTML.
-    pub fn say(&self, id: &str) -> Markup {
+    pub fn say(&self, id: &str) -> Html {
         self.locale.say(self.message(id))
     }
 

@@ -6,7 +6,7 @@ use allod_api::{
     CustomerDeed, CustomerNameJson, DeedJson, ListedCustomerJson, Time, Word, placeholder_id,
 };
 use allod_text::address::Line;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     fields,
@@ -16,7 +16,7 @@ use crate::{
 };
 
 /// A customer's name. One that the customer chose stands in quotation marks.
-pub fn name(locale: &Locale, who: &CustomerNameJson) -> Markup {
+pub fn name(locale: &Locale, who: &CustomerNameJson) -> Html {
     if who.self_named {
         locale.say(msg!("customers-quoted", name = &who.name))
     } else {
@@ -70,7 +70,7 @@ pub fn purpose_name(locale: &Locale, purpose: &str) -> String {
 }
 
 /// What a customer did, as the rest of a sentence: "took back their address".
-pub fn describe_deed(locale: &Locale, activity: &DeedJson) -> Markup {
+pub fn describe_deed(locale: &Locale, activity: &DeedJson) -> Html {
     let is_home_line = |selector: &String| {
         let (_, _, field) = fields::split_path(selector);
         fields::is_own_detail(selector) && Line::parse(field).is_some()
@@ -79,7 +79,7 @@ pub fn describe_deed(locale: &Locale, activity: &DeedJson) -> Markup {
         return locale.say("customers-did-moved");
     }
 
-    let names: Vec<Markup> = labels(locale, &activity.selectors)
+    let names: Vec<Html> = labels(locale, &activity.selectors)
         .iter()
         .map(|label| bdi(&fields::lowercase_for_sentence(label)))
         .collect();
@@ -104,6 +104,6 @@ fn deed_id(deed: &Word<CustomerDeed>) -> String {
 }
 
 /// When a customer did something.
-pub fn time_element(locale: &Locale, at: Time) -> Markup {
+pub fn time_element(locale: &Locale, at: Time) -> Html {
     html! { time datetime=(at) { (locale.moment(at.0)) } }
 }

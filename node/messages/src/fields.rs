@@ -23,7 +23,7 @@ use allod_text::{
     names::derive_field_name,
 };
 use itertools::Itertools;
-use maud::Markup;
+use maud::Html;
 use serde_json::Value;
 
 use crate::{
@@ -772,7 +772,7 @@ pub fn selectors_of<'t>(groups: impl IntoIterator<Item = &'t FieldGroup>) -> Vec
 
 /// Words the purpose as the end of a sentence, such as "to deliver your order".
 #[must_use]
-pub fn purpose(locale: &Locale, purpose: &str) -> Markup {
+pub fn purpose(locale: &Locale, purpose: &str) -> Html {
     let id = purpose_phrase_id(purpose);
     if locale.has(&id) {
         locale.say(&id)

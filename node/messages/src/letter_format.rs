@@ -6,12 +6,12 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use jiff::civil::Date;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{Lang, Messages, plain};
 
 /// The letter as HTML, with the details about the sender highlighted.
-pub fn markup(letter: &Letter) -> Markup {
+pub fn markup(letter: &Letter) -> Html {
     let lines = |lines: &[String]| {
         html! {
             @for (index, line) in lines.iter().enumerate() { @if index > 0 { br; } (plain(line)) }

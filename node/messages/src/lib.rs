@@ -43,6 +43,7 @@ pub mod doctor;
 mod elision;
 pub mod failure;
 pub mod fields;
+mod html;
 pub mod imports;
 pub mod insights;
 pub mod letter_format;
@@ -79,6 +80,7 @@ use itertools::Itertools;
 use jiff::tz::TimeZone;
 
 pub use self::{
+    html::HtmlExt,
     message::{Argument, Facts, Message},
     quoting::quotable,
 };
@@ -235,7 +237,7 @@ impl Messages {
         let mut arguments = FluentArgs::new();
         for (name, fact) in &facts.0 {
             let value = match fact {
-                Argument::Name(text) | Argument::Text(text) | Argument::Markup(text) => {
+                Argument::Name(text) | Argument::Text(text) | Argument::Html(text) => {
                     // Fluent cannot ask whether a text is empty.
                     arguments.set(
                         format!("has-{name}"),

@@ -14,7 +14,7 @@ use allod_platform::sandbox::Stopped;
 use allod_protocol::model::{id::abbreviate_ids, time::Timestamp};
 use allod_text::time_text;
 use jiff::{ZonedDateTime, civil::Date, tz::TimeZone};
-use maud::{Markup, PreEscaped, Render, html};
+use maud::{Html, ToHtml, html};
 use rust_decimal::Decimal;
 
 pub use self::current::locale;
@@ -115,8 +115,8 @@ impl Locale {
 
     /// Renders a message as HTML, with its arguments escaped.
     #[must_use]
-    pub fn say(&self, message: impl Into<Message>) -> Markup {
-        PreEscaped(self.format(message.into(), Output::Html))
+    pub fn say(&self, message: impl Into<Message>) -> Html {
+        Html::from_already_escaped(self.format(message.into(), Output::Html))
     }
 
     /// Returns a message as plain text, for titles, labels that are read aloud, and notifications.
@@ -130,7 +130,7 @@ impl Locale {
         let is_html = output == Output::Html;
         for (_, argument) in &mut facts.0 {
             *argument = match argument {
-                Argument::Text(text) if is_html => abbreviate_ids(text).render().into(),
+                Argument::Text(text) if is_html => abbreviate_ids(text).to_html().into(),
                 Argument::Name(name) if is_html => bdi(name).into(),
                 Argument::Time(time) => self.date(*time).into(),
                 _ => continue,
@@ -142,7 +142,7 @@ impl Locale {
     }
 
     /// A sentence about several companies.
-    pub fn say_about_peers(&self, id: &str, peers: &[&str]) -> Markup {
+    pub fn say_about_peers(&self, id: &str, peers: &[&str]) -> Html {
         let names = self.short_list(&peers.iter().map(|peer| bdi(peer)).collect::<Vec<_>>());
         self.say(msg!(id, peers = names, count = peers.len()))
     }
@@ -172,7 +172,7 @@ impl Locale {
 
     /// Joins parts as in "a, b and c".
     #[must_use]
-    pub fn list(&self, parts: &[Markup]) -> Markup {
+    pub fn list(&self, parts: &[Html]) -> Html {
         let and = self.messages().text("page-and");
         html! {
             @for (index, part) in parts.iter().enumerate() {
@@ -184,7 +184,7 @@ impl Locale {
 
     /// Works like [`Locale::list`], but shortens a long list to "a, b, c, d and 26 others".
     #[must_use]
-    pub fn short_list(&self, parts: &[Markup]) -> Markup {
+    pub fn short_list(&self, parts: &[Html]) -> Html {
         const NAMED: usize = 4;
         if parts.len() <= NAMED + 1 {
             return self.list(parts);
@@ -345,7 +345,7 @@ impl Locale {
 
     /// Renders `until 3 March` with the day in bold, or `with no end`.
     #[must_use]
-    pub fn until(&self, time: Option<Timestamp>) -> Markup {
+    pub fn until(&self, time: Option<Timestamp>) -> Html {
         let Some(time) = time else {
             return self.say("page-no-end");
         };
@@ -377,24 +377,25 @@ pub fn timestamp_of(text: &(impl MaybeTime + ?Sized)) -> Option<Timestamp> {
 
 /// Renders an untrusted name, escaped, isolated, and without characters that could reorder text.
 #[must_use]
-pub fn bdi(name: &str) -> Markup {
+pub fn bdi(name: &str) -> Html {
     html! { bdi { (plain(name)) } }
 }
 
 /// Renders a sentence in the style of a warning.
-pub fn warning_span(sentence: impl Render) -> Markup {
+pub fn warning_span(sentence: impl ToHtml) -> Html {
     html! { span.late { (sentence) } }
 }
 
 /// Highlights something that a company has or would get.
 #[must_use]
-pub fn marked(text: impl Render) -> Markup {
+pub fn marked(text: impl ToHtml) -> Html {
     html! { mark { (text) } }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::HtmlExt;
 
     fn locale(lang: Lang) -> Locale {
         let zone = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
@@ -461,9 +462,9 @@ mod tests {
             count = 1usize
         ));
         assert!(
-            said.0.contains("<bdi>&lt;b&gt;X&lt;/b&gt;</bdi>"),
+            said.source().contains("<bdi>&lt;b&gt;X&lt;/b&gt;</bdi>"),
             "{}",
-            said.0
+            said.source()
         );
     }
 }

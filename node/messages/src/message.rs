@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use allod_api::Time;
 use allod_protocol::model::{refusal::Fact, time::Timestamp};
 use allod_text::time_text;
-use maud::Markup;
+use maud::Html;
 use serde_json::{Map, Value};
 
 /// Names arguments as in `facts!(peer, count = loans.len(), ..others)`. The others are copied.
@@ -152,7 +152,7 @@ pub enum Argument {
     /// escapes it.
     Text(String),
     /// HTML that is already escaped.
-    Markup(String),
+    Html(String),
     /// It selects the plural, and is written with thousands separators.
     Number(u64),
     /// A terminal shows it to the minute, and the page shows its day.
@@ -176,7 +176,7 @@ arguments! {
     |text: String| Self::Text(text);
     |text: Cow<'_, str>| Self::Text(text.into_owned());
     |path: std::path::Display<'_>| Self::Text(path.to_string());
-    |markup: Markup| Self::Markup(markup.0);
+    |markup: Html| Self::Html(markup.into_string());
     |number: u8| Self::Number(number.into());
     |number: u16| Self::Number(number.into());
     |number: u32| Self::Number(number.into());

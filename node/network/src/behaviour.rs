@@ -3,6 +3,11 @@
 //! Admission comes first in the struct because libp2p asks the fields in order. A connection must
 //! be refused before the other behaviours allocate for it.
 
+#![expect(
+    unreachable_code,
+    reason = "libp2p's derive passes on events that cannot occur"
+)]
+
 use std::{
     error::Error,
     time::{Duration, Instant},

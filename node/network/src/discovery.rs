@@ -386,6 +386,7 @@ mod tests {
             index: Some(index),
             oper_status: IfOperStatus::Up,
             is_p2p: false,
+            mac_addr: None,
             #[cfg(windows)]
             adapter_name: String::new(),
         }

@@ -12,7 +12,7 @@ use allod_messages::{
 };
 use allod_protocol::step::command::AskState;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 pub use self::loan_form::{
     chosen_end, detail_name, end_fact, follow_choice, other_day_field, purpose_fact,
@@ -65,7 +65,7 @@ async fn list(context: PageContext) -> PageResult {
             .action(row_link(&path, "label-review", bdi(&ask.peer)))
     };
     let content = if asks.is_empty() {
-        empty_state(Icon::Check, "page-asks-none", Markup::default())
+        empty_state(Icon::Check, "page-asks-none", Html::default())
     } else {
         rows(shown.iter().map(row))
     };
@@ -164,7 +164,7 @@ async fn show_order_question(
 }
 
 /// Says what is known about who would get a loan.
-pub fn render_asker(company: &PeerJson) -> Markup {
+pub fn render_asker(company: &PeerJson) -> Html {
     html! {
         (identity(company))
         @if company.by_code && !is_verified(company) { " " (say("page-ask-by-code")) }
@@ -199,7 +199,7 @@ async fn read_answer(
     detail: &AskDetailJson,
     person: &str,
     sent: &FormData,
-) -> Result<Result<AnswerAsk, Markup>, PageError> {
+) -> Result<Result<AnswerAsk, Html>, PageError> {
     let answer = AnswerAsk::new(&detail.ask.ask);
     let here = ask_path(&detail.ask.ask);
     if detail.ask.order.is_some() {
@@ -223,7 +223,7 @@ async fn ask_again(
     mut context: PageContext,
     id: String,
     sent: &FormData,
-    message: Markup,
+    message: Html,
 ) -> PageResult {
     context.flash = Some(message);
     show_question(context, id, Some(sent)).await
@@ -265,7 +265,7 @@ async fn decline(context: PageContext, id: String, sent: FormData) -> PageResult
 }
 
 /// The first asks, and a link to all of them.
-pub fn needs(asks: &[AskJson]) -> Markup {
+pub fn needs(asks: &[AskJson]) -> Html {
     html! {
         (news::render_list(&ask_items(asks)[..asks.len().min(NEEDS_SHOWN)]))
         @if asks.len() > NEEDS_SHOWN { div.part { (render_link_to_all(asks)) } }
@@ -273,12 +273,12 @@ pub fn needs(asks: &[AskJson]) -> Markup {
 }
 
 /// Today's link to all asks, if one of them has no row in sight.
-pub fn all_asks(asks: &[AskJson]) -> Markup {
+pub fn all_asks(asks: &[AskJson]) -> Html {
     let has_one_each = asks.iter().map(|ask| &ask.peer).all_unique();
     html! { @if asks.len() > NEEDS_SHOWN || !has_one_each { (render_link_to_all(asks)) } }
 }
 
-fn render_link_to_all(asks: &[AskJson]) -> Markup {
+fn render_link_to_all(asks: &[AskJson]) -> Html {
     link_line("/asks", msg!("page-asks-all", count = asks.len()))
 }
 
@@ -302,7 +302,7 @@ pub fn ask_items(asks: &[AskJson]) -> Vec<NewsItem> {
 }
 
 /// Returns a line such as "Asks for 5 details to deliver your order".
-fn summary(ask: &AskJson) -> Markup {
+fn summary(ask: &AskJson) -> Html {
     if let Some(number) = &ask.order {
         return say(msg!("order-question-line", number));
     }
@@ -313,5 +313,5 @@ fn summary(ask: &AskJson) -> Markup {
         count,
         purpose = purpose(&locale(), &ask.purpose)
     )
-    .render()
+    .to_html()
 }

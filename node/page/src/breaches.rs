@@ -7,7 +7,7 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_messages::fields::purpose;
 use allod_protocol::step::command::GrantState;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     domain::identity,
@@ -29,7 +29,7 @@ fn breach_path(breach: &BreachJson) -> String {
     format!("/leaks/{}", breach.breach)
 }
 
-fn describe_leaked_details(breach: &BreachJson) -> Markup {
+fn describe_leaked_details(breach: &BreachJson) -> Html {
     say(msg!(
         "watching-things",
         things = list_own_details(&breach.selectors)
@@ -94,7 +94,7 @@ async fn breach_screen(context: PageContext, id: String) -> PageResult {
 
 fn report_card(breach: &BreachJson) -> Card {
     Card::new("page-leak-report")
-        .hint(locale().day(&breach.at).render())
+        .hint(locale().day(&breach.at).to_html())
         .padded(html! {
             p.mail { (quoted(&breach.text)) }
             @if breach.since.is_some() { (footnote(msg!("watching-since", day = breach.since))) }
@@ -157,7 +157,7 @@ async fn close_breach(context: PageContext, id: String) -> PageResult {
 }
 
 /// The form that asks a company about its latest unusual month, if it had one.
-pub fn why_form(context: &PageContext, peer: &str, totals: &UseTotalsJson) -> Markup {
+pub fn why_form(context: &PageContext, peer: &str, totals: &UseTotalsJson) -> Html {
     let latest = totals
         .months
         .iter()

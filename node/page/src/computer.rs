@@ -56,7 +56,7 @@ use allod_protocol::{
 };
 use axum::response::Response;
 use futures::FutureExt;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     framework::{
@@ -188,7 +188,7 @@ impl Features for Computer {
         &self,
         context: &'c PageContext,
         section: Section<'c>,
-    ) -> FeatureFuture<'c, Markup> {
+    ) -> FeatureFuture<'c, Html> {
         Box::pin(render_section(context, section))
     }
 
@@ -228,7 +228,7 @@ impl Features for Computer {
     fn backups<'c>(
         &self,
         context: &'c PageContext,
-    ) -> FeatureFuture<'c, (Option<Timestamp>, Markup)> {
+    ) -> FeatureFuture<'c, (Option<Timestamp>, Html)> {
         Box::pin(async {
             let backups = context.call(ShowBackups::new()).await?;
             let last_backup_at = timestamp_of(&backups.last);
@@ -238,7 +238,7 @@ impl Features for Computer {
 }
 
 /// Renders what a computer adds at this point of a shared screen.
-async fn render_section(context: &PageContext, section: Section<'_>) -> Result<Markup, PageError> {
+async fn render_section(context: &PageContext, section: Section<'_>) -> Result<Html, PageError> {
     let markup = match section {
         Section::GettingStarted => html! {
             @if !importing::has_imported_file(context).await? {
@@ -272,7 +272,7 @@ async fn render_section(context: &PageContext, section: Section<'_>) -> Result<M
         }
         Section::Removal => daily_backups::holding(context).await.unwrap_or_default(),
         Section::Settings => settings::render_cards(context),
-        Section::Unlocking if context.page.host().is_demo() => Markup::default(),
+        Section::Unlocking if context.page.host().is_demo() => Html::default(),
         Section::Unlocking => restart::setting(context),
         Section::Exports => settings::render_export_row(),
         Section::DataNavigation
@@ -281,7 +281,7 @@ async fn render_section(context: &PageContext, section: Section<'_>) -> Result<M
         | Section::RelayConsent(_)
         | Section::BeforeLending(_)
         | Section::BeforeAccepting(_)
-        | Section::OnReceipt(_) => Markup::default(),
+        | Section::OnReceipt(_) => Html::default(),
     };
     Ok(markup)
 }
@@ -367,8 +367,8 @@ async fn load_company_sections(
 
     if !peer.kind.is(NodeKind::Company) {
         // A person is never merged with a company.
-        sections.notice = Markup::default();
-        sections.menu_items = Markup::default();
+        sections.notice = Html::default();
+        sections.menu_items = Html::default();
     } else if !context.is_company() && peer.state == PeerState::Paired {
         let follow_offers = buying::sources::of_company(context, peer).await?;
         sections.side_cards = html! { (sections.side_cards) (follow_offers) };

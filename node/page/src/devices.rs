@@ -13,7 +13,7 @@ use allod_messages::{
     fields::{ME, is_of_address, purpose, selector_label},
 };
 use allod_text::address::{Address, Line};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 pub use crate::other_devices::DEVICES as HERE;
 use crate::{
@@ -38,7 +38,7 @@ pub fn routes() -> Routes {
 }
 
 /// Renders the entry on the Settings screen.
-pub fn setting() -> Markup {
+pub fn setting() -> Html {
     let row = Row::new("devices-page")
         .badge(icon_badge(Tone::Plain, Icon::Phone))
         .line("devices-page-lead")
@@ -62,7 +62,7 @@ async fn devices_screen(context: PageContext) -> PageResult {
         (back_link("/settings", "page-place-settings"))
         (headline("devices-page"))
         @for (number, device) in devices.iter().enumerate() { (device_card(&context, number, device)) }
-        (even_sides(scan.render(), show.render()))
+        (even_sides(scan.to_html(), show.to_html()))
         (footnote("devices-page-how"))
         @if context.may_ask_for_words() { (link_line(lost::HERE, "devices-lost-link")) }
     })
@@ -100,7 +100,7 @@ fn device_card(context: &PageContext, number: usize, device: &DeviceJson) -> Car
 
 /// Renders the forms that take over a device's newer details. They hold the values that were shown,
 /// so that the device can't change them before the tap.
-fn render_adoption_form(context: &PageContext, number: usize, device: &DeviceJson) -> Markup {
+fn render_adoption_form(context: &PageContext, number: usize, device: &DeviceJson) -> Html {
     let address = Address::from_fields(device.newer.iter().map(|it| (&it.path, &it.value)));
     let has_address = !address.get(Line::Street).is_empty();
     let mut others = Vec::from_iter(&device.newer);
@@ -113,7 +113,7 @@ fn render_adoption_form(context: &PageContext, number: usize, device: &DeviceJso
 }
 
 /// Renders the form that takes over a device's address, with all its lines.
-fn render_address_form(context: &PageContext, address: &Address) -> Markup {
+fn render_address_form(context: &PageContext, address: &Address) -> Html {
     context.part_form(
         Url::new("/me").with_param("then", HERE),
         html! {
@@ -129,7 +129,7 @@ fn render_details_form(
     context: &PageContext,
     number: usize,
     details: &[&DeviceDetailJson],
-) -> Markup {
+) -> Html {
     let choices = html! {
         @for (place, detail) in details.iter().enumerate() {
             (Choice::checkbox(&detail.path, &format!("newer{number}-{place}"), &detail.value)
@@ -148,14 +148,14 @@ fn render_details_form(
 }
 
 /// Renders a new value beside the one that it would replace.
-fn render_new_value(detail: &DeviceDetailJson) -> Markup {
+fn render_new_value(detail: &DeviceDetailJson) -> Html {
     html! {
         (bdi(&detail.value))
         @if let Some(ours) = &detail.ours { " " (muted_text(msg!("devices-page-changed", ours))) }
     }
 }
 
-fn render_loans(device: &DeviceJson) -> Markup {
+fn render_loans(device: &DeviceJson) -> Html {
     html! {
         (rows(device.loans.iter().map(|loan| loan_row(device, loan))))
         @if device.unlisted > 0 { footer { (footnote(msg!("devices-unlisted", count = device.unlisted))) } }
@@ -191,7 +191,7 @@ fn loan_row(device: &DeviceJson, loan: &DeviceLoanJson) -> Row {
 }
 
 /// Renders a card for Companies with the loans of each linked device.
-pub async fn loans_elsewhere(context: &PageContext) -> Result<Markup, PageError> {
+pub async fn loans_elsewhere(context: &PageContext) -> Result<Html, PageError> {
     let devices = load_linked_devices(context).await?;
     Ok(html! {
         @for device in devices.iter().filter(|device| !device.loans.is_empty()) {
@@ -216,7 +216,7 @@ pub async fn is_lending_elsewhere(context: &PageContext) -> Result<bool, PageErr
 }
 
 /// Says that a removal of one of the person's details does not reach her other devices.
-pub async fn keeping(context: &PageContext, path: &str) -> Result<Markup, PageError> {
+pub async fn keeping(context: &PageContext, path: &str) -> Result<Html, PageError> {
     let is_kept = path.starts_with(ME) && !load_devices(context).await?.is_empty();
     Ok(html! { @if is_kept { (paragraph("devices-page-keeps")) } })
 }

@@ -6,7 +6,7 @@ use allod_api::{CheckDomain, DomainJson, DomainState, ListLostDomains, LostDomai
 use allod_client::ClientError;
 use allod_protocol::peer::petname::strip_badges;
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::framework::{
     NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, Routes, bdi, company_path,
@@ -19,7 +19,7 @@ pub fn routes() -> Routes {
 
 /// Renders a tag with what was checked about a peer, and what it calls itself if that differs from
 /// its name here. Every screen with a decision about that peer must show it.
-pub fn identity(peer: &PeerJson) -> Markup {
+pub fn identity(peer: &PeerJson) -> Html {
     let claimed_name = strip_badges(&peer.calls_itself);
     let check = peer.domain_to_show().and_then(render_check);
     html! {
@@ -59,7 +59,7 @@ pub async fn load_unverified(
 }
 
 /// Renders the verified site as a tag. Any other result of a check also gets its sentence.
-pub fn render_check(domain: &DomainJson) -> Option<Markup> {
+pub fn render_check(domain: &DomainJson) -> Option<Html> {
     let day = locale().day(&domain.checked);
     let sentence = say(msg!(
         domain.message_id(false)?,

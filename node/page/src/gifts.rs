@@ -11,7 +11,7 @@ use allod_messages::{
     Message,
     fields::{self, field_label, kind_label, split_path},
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     domain::identity,
@@ -129,7 +129,7 @@ async fn gift_sheet(context: PageContext, peer_and_kind: String) -> PageResult {
 
 /// Renders what each answer means, and its button. An answer that was already given is replaced by
 /// the way back.
-fn render_decision(context: &PageContext, gift: &GiftJson) -> Markup {
+fn render_decision(context: &PageContext, gift: &GiftJson) -> Html {
     let may_accept = !gift.accepted && !gift.is_reserved();
     let may_refuse = !gift.refused;
     let consequences = facts(html! {
@@ -146,7 +146,7 @@ fn render_decision(context: &PageContext, gift: &GiftJson) -> Markup {
         html! { @if may_accept { button name="answer" value="yes" { (say("page-gifts-yes")) } } };
     html! {
         (card(consequences))
-        (context.form(gift_path(gift), decision(Markup::default(), no, yes)))
+        (context.form(gift_path(gift), decision(Html::default(), no, yes)))
     }
 }
 

@@ -14,7 +14,7 @@ use allod_messages::{
 };
 use allod_protocol::step::command::{Delivery, PurgeState};
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     framework::{
@@ -37,11 +37,11 @@ pub fn routes() -> Routes {
 }
 
 /// Renders what a company downloaded as a card. An empty `only` stands for everything.
-pub fn downloads(peer: &str, totals: &UseTotalsJson, only: &[&str]) -> Markup {
+pub fn downloads(peer: &str, totals: &UseTotalsJson, only: &[&str]) -> Html {
     Card::untitled()
         .id("downloaded")
         .part(rows(download_row(peer, totals, only)))
-        .render()
+        .to_html()
 }
 
 /// Where the values come from that these grants deliver under the `selectors`.
@@ -175,7 +175,7 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
     })
 }
 
-fn render_values(groups: &[FieldGroup]) -> Markup {
+fn render_values(groups: &[FieldGroup]) -> Html {
     let shown = groups
         .iter()
         .filter(|group| !group.value.is_empty())
@@ -323,7 +323,7 @@ async fn show_progress(context: PageContext, query: FormData) -> PageResult {
     };
     let revoked_at = timestamp_of(query.value("at")).map(|at| locale().moment(at));
     let steps = [
-        finished_step("page-taken-you").line(revoked_at.unwrap_or_default().render()),
+        finished_step("page-taken-you").line(revoked_at.unwrap_or_default().to_html()),
         revocation.delivery_step(),
         revocation.deletion_step(query.value("until")),
     ];

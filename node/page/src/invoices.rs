@@ -2,7 +2,7 @@
 
 use allod_api::{INVOICE_KIND, InvoiceJson, InvoiceState};
 use jiff::civil::Date;
-use maud::{Markup, html};
+use maud::{Html, html};
 use rust_decimal::Decimal;
 
 use crate::framework::{bdi, parts::*, record_path};
@@ -38,7 +38,7 @@ pub fn is_past_due(invoice: &InvoiceJson) -> bool {
 }
 
 /// Renders what it comes to, such as "€86.40 to pay".
-pub fn render_title(invoice: &InvoiceJson) -> Markup {
+pub fn render_title(invoice: &InvoiceJson) -> Html {
     let left = format_amount(invoice, invoice.left.as_deref());
     let total = format_amount(invoice, invoice.total.as_deref());
     match (invoice.state, left, total) {
@@ -50,7 +50,7 @@ pub fn render_title(invoice: &InvoiceJson) -> Markup {
 }
 
 /// Renders who sent it, with its due day or else its date.
-pub fn render_line(invoice: &InvoiceJson) -> Markup {
+pub fn render_line(invoice: &InvoiceJson) -> Html {
     html! {
         (bdi(&invoice.peer))
         @if let Some(day) = deadline(invoice) {
@@ -63,7 +63,7 @@ pub fn render_line(invoice: &InvoiceJson) -> Markup {
 }
 
 /// The tag of its state, unless it is simply to be paid or refunded.
-pub fn state_tag(invoice: &InvoiceJson) -> Option<(Tone, Markup)> {
+pub fn state_tag(invoice: &InvoiceJson) -> Option<(Tone, Html)> {
     Some(match invoice.state {
         InvoiceState::Paid => (Tone::Good, say("documents-tag-paid")),
         InvoiceState::Settled => (Tone::Good, say("documents-tag-settled")),

@@ -4,7 +4,7 @@ use allod_api::{GrantJson, HeldValueJson, ListHeldValues, PeerJson, Url};
 use allod_messages::fields::group_fields;
 use allod_protocol::step::command::GrantState;
 use allod_text::time_text;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     framework::{LINES_PER_PAGE, PageContext, PageError, bdi, marked, parts::*, timestamp_of},
@@ -16,7 +16,7 @@ pub async fn load_card(
     context: &PageContext,
     company: &PeerJson,
     given: &[GrantJson],
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let mut orders = Vec::from_iter(given.iter().filter(|loan| loan.parcel.is_some()));
     orders.sort_by_key(|order| std::cmp::Reverse(order.from));
     let (open, ended): (Vec<_>, Vec<_>) = orders.into_iter().partition(|order| order.is_open());
@@ -33,10 +33,10 @@ pub async fn load_card(
         let latest = ended.into_iter().take(LINES_PER_PAGE);
         card = card.part(fold("order-ended-list", rows(latest.map(ended_row))));
     }
-    Ok(card.render())
+    Ok(card.to_html())
 }
 
-fn render_code(order: &GrantJson) -> Markup {
+fn render_code(order: &GrantJson) -> Html {
     html! { @if let Some(parcel) = &order.parcel { span translate="no" { (parcel.code) } } }
 }
 
@@ -82,7 +82,7 @@ fn number_of(loan: &GrantJson) -> Option<&str> {
 }
 
 /// Says for which order the shop has used a loan, and who got the address.
-fn describe_use(order: &GrantJson) -> Markup {
+fn describe_use(order: &GrantJson) -> Html {
     let Some(number) = number_of(order) else {
         return html! {
             @if order.is_order_stranded(time_text::now()) {

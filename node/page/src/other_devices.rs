@@ -1,7 +1,8 @@
 //! What the screens of other features need to know of the person's other devices.
 
 use allod_api::{DeviceJson, LinkState, ListDevices};
-use maud::{Markup, html};
+use allod_messages::HtmlExt;
+use maud::{Html, html};
 
 use crate::framework::{PageContext, PageError, list_own_details, parts::*};
 
@@ -27,7 +28,7 @@ pub async fn load_linked_devices(context: &PageContext) -> Result<Vec<DeviceJson
 
 /// Renders a notice with the loans of the same things that other devices have made, which nothing
 /// done here ends.
-pub async fn also_lent(context: &PageContext, paths: &[&str]) -> Result<Markup, PageError> {
+pub async fn also_lent(context: &PageContext, paths: &[&str]) -> Result<Html, PageError> {
     let devices = load_linked_devices(context).await?;
     let sentences = html! {
         @for device in &devices {
@@ -38,6 +39,6 @@ pub async fn also_lent(context: &PageContext, paths: &[&str]) -> Result<Markup, 
         }
     };
     Ok(
-        html! { @if !sentences.0.is_empty() { (Notice::new(Icon::Phone, sentences).link(DEVICES, "devices-page")) } },
+        html! { @if !sentences.is_empty() { (Notice::new(Icon::Phone, sentences).link(DEVICES, "devices-page")) } },
     )
 }

@@ -31,7 +31,7 @@ use axum::{
     response::{IntoResponse, Response},
     routing,
 };
-use maud::{Markup, PreEscaped, Render, html};
+use maud::{Html, ToHtml, html};
 
 use self::scan::Source;
 use crate::{
@@ -111,7 +111,7 @@ async fn connect(context: PageContext, query: FormData) -> PageResult {
 }
 
 /// Renders the fields for entering the other side's code.
-pub fn code_fields(typed: &str) -> Markup {
+pub fn code_fields(typed: &str) -> Html {
     let photo =
         html! { input type="file" id="photo" name="photo" accept="image/*" capture="environment"; };
     let text = html! {
@@ -127,7 +127,7 @@ pub fn code_fields(typed: &str) -> Markup {
 }
 
 /// Renders a form that sends a code, which may be a picture.
-fn render_code_form(context: &PageContext, content: Markup) -> Markup {
+fn render_code_form(context: &PageContext, content: Html) -> Html {
     html! {
         form.stack method="post" enctype="multipart/form-data" action=(context.form_action("/connect")) data-still {
             (content)
@@ -136,16 +136,16 @@ fn render_code_form(context: &PageContext, content: Markup) -> Markup {
 }
 
 /// Renders why a code or a pairing has failed.
-fn render_failure(text: impl Phrase) -> Markup {
+fn render_failure(text: impl Phrase) -> Html {
     html! { div role="alert" { (Notice::warning(text)) } }
 }
 
 /// Offers the companies that are unreachable. The list is the same for any code, so an inviter
 /// cannot steer the choice.
-async fn render_unreachable(context: &PageContext, typed: &str) -> Result<Markup, PageError> {
+async fn render_unreachable(context: &PageContext, typed: &str) -> Result<Html, PageError> {
     // A company has too many customers to list those that it can't reach.
     if context.is_company() {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
 
     let request = ListUnreachable::new().limit(LINES_PER_PAGE);
@@ -159,7 +159,7 @@ async fn render_unreachable(context: &PageContext, typed: &str) -> Result<Markup
             .action(row_link(path, "page-relocated-choose", bdi(name)))
     };
     let list = rows(unreachable.iter().map(row));
-    Ok(Card::new("page-relocated-which").part(list).render())
+    Ok(Card::new("page-relocated-which").part(list).to_html())
 }
 
 /// Asks for the new code of a known company, and says what using it reveals.
@@ -175,7 +175,7 @@ async fn show_reconnect_screen(
 
     context.sheet(&title).bad_request_if(mistake.is_some()).show(html! {
         (heading(title, "page-relocated-lead"))
-        @if let Some(mistake) = &mistake { (render_failure(mistake.render())) }
+        @if let Some(mistake) = &mistake { (render_failure(mistake.to_html())) }
         (render_code_form(context, html! {
             (hidden_field("moved", peer))
             (code_fields(typed))
@@ -207,8 +207,8 @@ async fn show_connect_screen(
         .show(html! {
             (back_link(companies_path(context), "page-place-companies"))
             (heading("page-connect-title", "page-connect-lead"))
-            @if let Some(mistake) = &mistake { (render_failure(mistake.render())) }
-            (even_sides(their_code.render(), other_ways))
+            @if let Some(mistake) = &mistake { (render_failure(mistake.to_html())) }
+            (even_sides(their_code.to_html(), other_ways))
         })
 }
 
@@ -222,7 +222,7 @@ fn companies_path(context: &PageContext) -> &'static str {
 }
 
 /// Renders the form that shows our own code, with what that needs.
-pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Markup, PageError> {
+pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Html, PageError> {
     let status = context.call(ShowStatus::new().brief(true)).await?;
     if context.is_phone() && !status.can_be_reached() {
         let id = if aim == Aim::Device {
@@ -291,7 +291,7 @@ async fn use_code(
 pub async fn refuse(context: &PageContext, typed: &str, aim: Aim<'_>, why: String) -> PageResult {
     match aim {
         Aim::Company if checkout::is_from_checkout(typed) => {
-            checkout::show_failure(context, bdi(&why), Markup::default())
+            checkout::show_failure(context, bdi(&why), Html::default())
         }
         Aim::Company => show_connect_screen(context, typed, Some(why)).await,
         Aim::Moved(peer) => show_reconnect_screen(context, peer, typed, Some(why)).await,
@@ -313,7 +313,7 @@ async fn relays_question(
         @if let Aim::Moved(peer) = aim { (hidden_field("moved", peer)) }
         @if aim == Aim::Device { (hidden_field("device", "yes")) }
         @if checkout::is_from_checkout(typed) {
-            (decision(Markup::default(), checkout::history_button(), main_button("page-go-on")))
+            (decision(Html::default(), checkout::history_button(), main_button("page-go-on")))
             (checkout::other_tab_line())
         } @else {
             (submit_or("page-go-on", back_path, "page-not-now"))
@@ -329,7 +329,7 @@ async fn named_relays(
     context: &PageContext,
     typed: &str,
     relays: &[&str],
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let addresses = parse_scanned(typed)
         .map(|scanned| scanned.addresses())
         .unwrap_or_default();
@@ -460,17 +460,17 @@ async fn stop(context: PageContext, id: String) -> PageResult {
 struct Codes(std::sync::Mutex<Vec<InvitedJson>>);
 
 /// Draws a text as a QR code.
-pub fn drawn(text: &str) -> Markup {
+pub fn drawn(text: &str) -> Html {
     let code = allod_qr::Code::new(text);
     code.as_ref().map(render_svg).unwrap_or_default()
 }
 
 /// Renders a QR code as a picture inside the page.
-pub fn render_svg(code: &allod_qr::Code) -> Markup {
+pub fn render_svg(code: &allod_qr::Code) -> Html {
     let code = code.to_svg();
     // We drew this SVG ourselves, so it is not escaped. Its XML declaration does not belong in
     // HTML.
-    PreEscaped(
+    Html::from_already_escaped(
         code.find("<svg")
             .map(|start| code[start..].to_owned())
             .unwrap_or_default(),
@@ -611,7 +611,7 @@ async fn show_stage(context: PageContext, id: String, renamed: FormData) -> Page
         Some(PairingState::Ended) => {
             let error = allod_client::parse_answer(view.error.take().unwrap_or_default())
                 .map_err(|error| context.error_screen(&error))?;
-            let reason = context.error_text(&error).render();
+            let reason = context.error_text(&error).to_html();
             render_ended(&context, reason, &view)
         }
         _ => render_waiting(&context, "page-connect-calling", "/connect"),
@@ -657,7 +657,7 @@ fn render_comparison(
     view: &PairingJson,
     company: &PeerJson,
     suggested_name: &str,
-) -> Markup {
+) -> Html {
     let peer = view.peer.as_text();
     let (header, line) = if view.device {
         (headline("devices-page-words"), "devices-warning")
@@ -690,9 +690,9 @@ fn render_comparison(
 
 /// Renders the box with which she says that the account of an invitation is hers. Only the side
 /// that invited has a `customer`, and is not asked.
-fn render_account_choice(view: &PairingJson) -> Markup {
+fn render_account_choice(view: &PairingJson) -> Html {
     let (Some(account), None) = (&view.account, &view.customer) else {
-        return Markup::default();
+        return Html::default();
     };
     let title = msg!("page-words-own-account", account);
     let risk = msg!("check-in-link-risk", peer = view.peer.as_text());
@@ -714,7 +714,7 @@ async fn returning_name(context: &PageContext, view: &PairingJson) -> String {
 }
 
 /// Asks a company whether a known customer's receipt has the same six words.
-fn render_returning(context: &PageContext, id: &str, view: &PairingJson, peer: &str) -> Markup {
+fn render_returning(context: &PageContext, id: &str, view: &PairingJson, peer: &str) -> Html {
     let yes = html! { button name="same" value="yes" { (say("page-words-same")) } };
     html! {
         (heading(say_about("page-words-title", peer), "page-returning"))
@@ -757,7 +757,7 @@ async fn answer_words(context: PageContext, id: String, sent: FormData) -> PageR
 }
 
 /// Renders a stage at which the other side has to act. The script moves on once it has.
-fn render_waiting(context: &PageContext, title: impl Phrase, leave_path: &str) -> Markup {
+fn render_waiting(context: &PageContext, title: impl Phrase, leave_path: &str) -> Html {
     html! {
         div aria-live="polite" {
             (PageHeader::new(title).badge(icon_badge(Tone::Ask, Icon::Clock)).line("page-waiting-open"))
@@ -770,10 +770,10 @@ fn render_waiting(context: &PageContext, title: impl Phrase, leave_path: &str) -
 }
 
 /// Renders a pairing that ended without a connection.
-fn render_ended(context: &PageContext, reason: impl Phrase, view: &PairingJson) -> Markup {
+fn render_ended(context: &PageContext, reason: impl Phrase, view: &PairingJson) -> Html {
     let (_, first_path) = beginning(view.device);
     let line = if view.device {
-        Markup::default()
+        Html::default()
     } else {
         say("page-connect-new-code")
     };

@@ -4,9 +4,10 @@ pub(crate) mod claims;
 pub(crate) mod undelivered_revocations;
 
 use allod_api::{DoubtJson, PeerJson};
+use allod_messages::HtmlExt;
 use allod_protocol::step::command::GrantState;
 use futures::future::try_join_all;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::framework::{
     Field, NewsItem, PageContext, PageError, Rank, Routes, address_on_shard, bdi, company_path,
@@ -24,7 +25,7 @@ pub fn routes() -> Routes {
 }
 
 /// Renders the tag of a company that is in doubt, for lists.
-pub fn doubt_tag(peer: &PeerJson) -> Option<Markup> {
+pub fn doubt_tag(peer: &PeerJson) -> Option<Html> {
     let tone = if has_alarming_doubts(peer) {
         Tone::Bad
     } else {
@@ -34,7 +35,7 @@ pub fn doubt_tag(peer: &PeerJson) -> Option<Markup> {
 }
 
 /// Renders the sentence of one doubt.
-pub fn describe_doubt(peer: &PeerJson, doubt: &DoubtJson) -> Markup {
+pub fn describe_doubt(peer: &PeerJson, doubt: &DoubtJson) -> Html {
     let id = match doubt.id.as_str() {
         DoubtJson::PAUSED => "page-doubt-paused",
         DoubtJson::BACKUP_WAITS => "page-doubt-backup-waits",
@@ -64,7 +65,7 @@ pub fn describe_doubt(peer: &PeerJson, doubt: &DoubtJson) -> Markup {
 }
 
 /// Renders the sentences of all doubts about a peer.
-fn describe_doubts(peer: &PeerJson) -> Markup {
+fn describe_doubts(peer: &PeerJson) -> Html {
     html! { @for doubt in &peer.doubts { (describe_doubt(peer, doubt)) " " } }
 }
 
@@ -91,7 +92,7 @@ pub fn doubt_notice(context: &PageContext, peer: &PeerJson, place: Place) -> Opt
         @if let Some(relay) = &peer.lost_mailbox_at { (msg!("relays-lost-peer", peer = name, relay)) " " }
         (describe_doubts(peer))
     };
-    if problems.0.is_empty() {
+    if problems.is_empty() {
         let check = peer.restore_check.as_ref()?;
         let at = locale().day(check.confirmed.as_ref()?);
         let text = msg!(
@@ -124,7 +125,7 @@ fn has_alarming_doubts(peer: &PeerJson) -> bool {
         .any(|doubt| is_lasting(doubt) || contested.contains(&doubt.id.as_str()))
 }
 
-fn render_doubt_actions(context: &PageContext, peer: &PeerJson, place: Place) -> Markup {
+fn render_doubt_actions(context: &PageContext, peer: &PeerJson, place: Place) -> Html {
     let name = &peer.peer;
     let may_decide = context.is_owner() && (place == Place::OwnPage || !peer.awaits_domain());
     // While she is not believed, she can always end her loans or start anew.
@@ -205,7 +206,7 @@ pub fn doubt_item(context: &PageContext, peer: &PeerJson, shard: Option<u8>) -> 
 
 /// Returns an item that can't be hidden. It is due today, so it stands near the top and can't be
 /// postponed.
-pub fn pinned_item(name: Markup, link: String, line: impl Phrase) -> NewsItem {
+pub fn pinned_item(name: Html, link: String, line: impl Phrase) -> NewsItem {
     NewsItem::new(Rank::Overdue, name, &link, line)
         .action(link, "label-review")
         .deadline(locale().day_ahead(0))
@@ -223,7 +224,7 @@ pub async fn views(context: &PageContext, names: &[&str]) -> Result<Vec<PeerJson
 
 /// Renders the field for a peer's name. On a company's node it never starts with a name that the
 /// peer chose.
-pub fn name_field(peer: &PeerJson) -> Markup {
+pub fn name_field(peer: &PeerJson) -> Html {
     html! {
         @if peer.self_named {
             (Field::text("chosen", "page-company-call", ""))

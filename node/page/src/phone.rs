@@ -15,7 +15,7 @@ use allod_protocol::{
     step::command::{NodeKind, PeerState},
 };
 use futures::FutureExt;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     framework::{
@@ -57,7 +57,7 @@ impl Features for Phone {
         &self,
         context: &'c PageContext,
         section: Section<'c>,
-    ) -> FeatureFuture<'c, Markup> {
+    ) -> FeatureFuture<'c, Html> {
         Box::pin(async move {
             match section {
                 Section::RelayConsent(hosts) => Ok(html! {
@@ -78,7 +78,7 @@ impl Features for Phone {
                     (browser_warnings::trust(context))
                     (restore::setting(context))
                 }),
-                _ => Ok(Markup::default()),
+                _ => Ok(Html::default()),
             }
         })
     }
@@ -112,8 +112,8 @@ impl Features for Phone {
     fn backups<'c>(
         &self,
         context: &'c PageContext,
-    ) -> FeatureFuture<'c, (Option<Timestamp>, Markup)> {
-        Box::pin(async { Ok((context.phone().last_backup_at(), Markup::default())) })
+    ) -> FeatureFuture<'c, (Option<Timestamp>, Html)> {
+        Box::pin(async { Ok((context.phone().last_backup_at(), Html::default())) })
     }
 
     fn addressees<'c>(&self, context: &'c PageContext) -> FeatureFuture<'c, Vec<(String, String)>> {
@@ -137,7 +137,7 @@ async fn new_request(context: PageContext, form: FormData) -> PageResult {
         &form,
         [&peer.id, &peer.peer],
         Some(&peer),
-        &Markup::default(),
+        &Html::default(),
     ))
 }
 

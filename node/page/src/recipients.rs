@@ -3,7 +3,7 @@
 
 use allod_api::{GrantJson, RecipientJson};
 use allod_messages::fields::{groups_of_selectors, sources_of};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     framework::{PageContext, bdi, list_own_details, parts::*},
@@ -11,7 +11,7 @@ use crate::{
 };
 
 /// Names all of these things. A list that ends in "and 3 more" could hide the one that matters.
-fn list_all_details(selectors: &[String]) -> Markup {
+fn list_all_details(selectors: &[String]) -> Html {
     join_full_list(
         groups_of_selectors(&locale(), selectors)
             .iter()
@@ -20,7 +20,7 @@ fn list_all_details(selectors: &[String]) -> Markup {
 }
 
 /// The fact of an ask that says who else would get which details.
-pub fn passed_to_fact(recipients: &[RecipientJson]) -> Markup {
+pub fn passed_to_fact(recipients: &[RecipientJson]) -> Html {
     let value = html! {
         @for recipient in recipients {
             (name_and_site(recipient)) " "
@@ -35,7 +35,7 @@ pub fn carriers(recipients: &[RecipientJson]) -> impl Iterator<Item = &Recipient
     recipients.iter().filter(|it| !it.is_invoice())
 }
 
-pub fn name_and_site(recipient: &RecipientJson) -> Markup {
+pub fn name_and_site(recipient: &RecipientJson) -> Html {
     html! { (bdi(&recipient.name)) " (" (bdi(&recipient.site)) ")" }
 }
 
@@ -45,11 +45,11 @@ pub fn reached<'g>(
     peer: &str,
     loans: impl IntoIterator<Item = &'g GrantJson>,
     only: &[&str],
-) -> Markup {
+) -> Html {
     Card::new("recipients-title")
         .id("recipients")
         .part(rows(recipient_rows(context, peer, loans, only)))
-        .render()
+        .to_html()
 }
 
 /// Says what these loans allow and have handed over. An empty `only` stands for all that they lend.

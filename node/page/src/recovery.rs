@@ -11,7 +11,7 @@ use allod_core::{
 use allod_messages::Messages;
 use allod_protocol::model::{relay::RelayUrl, time::Timestamp};
 use axum::{body::Bytes, extract::Multipart, http::StatusCode, response::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use zeroize::Zeroizing;
 
 use crate::framework::{
@@ -34,22 +34,22 @@ impl PageContext {
     }
 
     /// Renders the status message of the previous step.
-    pub fn said_first(&self) -> Markup {
+    pub fn said_first(&self) -> Html {
         html! { @if let Some(said) = &self.flash { div.note #said role="status" { (said) } } }
     }
 }
 
-pub fn why_failed(failure: Failure) -> Markup {
+pub fn why_failed(failure: Failure) -> Html {
     warning_span(Messages::of(lang()).text(msg!(failure.id, ..failure.facts.into())))
 }
 
 /// Renders the 24 words with their numbers.
-pub fn numbered_words(words: &str) -> Markup {
+pub fn numbered_words(words: &str) -> Html {
     html! { ol.words.long lang="en" { @for word in words.split(' ') { li { (word) } } } }
 }
 
 /// Renders the field for all 24 words.
-pub fn words_field(typed: &str, is_wrong: bool) -> Markup {
+pub fn words_field(typed: &str, is_wrong: bool) -> Html {
     let area = html! {
         textarea #words name="words" required autocomplete="off" autocapitalize="none" spellcheck="false" lang="en"
             autofocus[is_wrong] aria-describedby=[is_wrong.then_some("said")]
@@ -100,7 +100,7 @@ impl SheetForm {
     }
 
     /// Renders the fields for the sheet's text, its relay and its file.
-    pub fn render_fields(&self) -> Markup {
+    pub fn render_fields(&self) -> Html {
         html! {
             div.fields {
                 (sheet_file_field())
@@ -111,7 +111,7 @@ impl SheetForm {
     }
 
     /// Renders the field for the sheet's text, or for its words alone.
-    pub fn render_text(&self, label: &'static str) -> Markup {
+    pub fn render_text(&self, label: &'static str) -> Html {
         let text = html! {
             textarea #words name="words" rows="4" autocomplete="off" autocapitalize="none" spellcheck="false" {
                 (*self.text)
@@ -124,7 +124,7 @@ impl SheetForm {
     ///
     /// # Errors
     /// The sentence that says that this is no relay's address, or that there is no sheet.
-    pub fn sheet(&self) -> Result<RecoverySheet, Markup> {
+    pub fn sheet(&self) -> Result<RecoverySheet, Html> {
         if self.text.trim().is_empty() {
             return Err(failure_text("restore-no-sheet"));
         }
@@ -141,7 +141,7 @@ impl SheetForm {
     ///
     /// # Errors
     /// The sentence that says why there is none.
-    pub async fn find_backup(&self, context: &PageContext) -> Result<FoundBackup, Markup> {
+    pub async fn find_backup(&self, context: &PageContext) -> Result<FoundBackup, Html> {
         let sheet = self.sheet()?;
         let (origin, bytes, holders) = match self.backup_file.clone() {
             Some((name, bytes)) => (name, bytes, Vec::new()),
@@ -162,14 +162,14 @@ impl SheetForm {
 }
 
 /// Renders the field for a sheet that was saved as a file.
-pub fn sheet_file_field() -> Markup {
+pub fn sheet_file_field() -> Html {
     let file = html! { input #sheet type="file" name="sheet" accept=".txt,text/plain"; };
     labelled_control("sheet", &say("restore-choose"), file)
 }
 
 /// Asks on a phone for a recovery sheet, for a backup file unless a relay has the backup, and for
 /// whatever `more_fields` has.
-pub fn restore_screen(context: &PageContext, form: &SheetForm, more_fields: Markup) -> Response {
+pub fn restore_screen(context: &PageContext, form: &SheetForm, more_fields: Html) -> Response {
     let file = html! { input #file type="file" name="file"; };
     let file = html! {
         (labelled_control("file", &say("page-restore-file"), file))
@@ -194,6 +194,6 @@ pub fn restore_screen(context: &PageContext, form: &SheetForm, more_fields: Mark
 
 /// Says that a backup of this time was restored. Only the person can tell whether a relay gave her
 /// the newest.
-pub fn restored(at: Timestamp) -> Markup {
+pub fn restored(at: Timestamp) -> Html {
     html! { (say("page-restored")) " " (msg!("page-restored-at", day = at, time = locale().time_of_day(at))) }
 }

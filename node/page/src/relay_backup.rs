@@ -8,7 +8,7 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_protocol::step::command::PeerState;
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     framework::{
@@ -29,7 +29,7 @@ pub fn routes() -> Routes {
 }
 
 /// Says in a few sentences how the backup stands.
-fn state(backup: &RelayBackupJson) -> Markup {
+fn state(backup: &RelayBackupJson) -> Html {
     html! {
         (describe_state(backup))
         @for relay in &backup.also { " " (msg!("relay-backup-also", relay)) }
@@ -42,12 +42,12 @@ fn state(backup: &RelayBackupJson) -> Markup {
 
 /// Like [`state`], but its screen keeps looking while a check or a renewal is under way, since no
 /// event reports their end.
-pub fn live_state(backup: &RelayBackupJson) -> Markup {
+pub fn live_state(backup: &RelayBackupJson) -> Html {
     let is_under_way = backup.is_healthy() && backup.state != RelayBackupState::Current;
     html! { span data-wait[is_under_way] { (state(backup)) } }
 }
 
-fn describe_state(backup: &RelayBackupJson) -> Markup {
+fn describe_state(backup: &RelayBackupJson) -> Html {
     let kept = u64::from(backup.last.is_some());
     say(msg!(
         backup.message_id(),
@@ -92,7 +92,7 @@ fn with_return_path(context: &PageContext, path: &str) -> Url {
 }
 
 /// Renders the notice with the backup's state, unless there never was one.
-fn render_notice(backup: &RelayBackupJson) -> Markup {
+fn render_notice(backup: &RelayBackupJson) -> Html {
     html! {
         @if backup.state == RelayBackupState::Restored {
             (Notice::warning(html! { (state(backup)) " " (say("relay-backup-thief")) }))
@@ -106,7 +106,7 @@ fn render_notice(backup: &RelayBackupJson) -> Markup {
 async fn load_relay_choices(
     context: &PageContext,
     backup: &RelayBackupJson,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let mut peers = context.list_first_page(ListPeers::new()).await?;
     peers.retain(|peer| peer.state != PeerState::Closed);
     let own_relays = context.list_first_page(ListRelays::new()).await?;
@@ -177,9 +177,9 @@ async fn stop(context: PageContext) -> PageResult {
 }
 
 /// Says what becomes of the backup when something is removed.
-pub async fn holding(context: &PageContext) -> Markup {
+pub async fn holding(context: &PageContext) -> Html {
     let Ok(backup) = context.try_call(ShowRelayBackup::new()).await else {
-        return Markup::default();
+        return Html::default();
     };
 
     let is_renewed = !matches!(

@@ -5,12 +5,12 @@ use allod_api::{
     AcceptedRelayJson, AddRelay, FollowRelays, ListAcceptedRelays, ListCodes, ListPeers,
     ListRelays, PeerJson, RelayJson, RemoveAcceptedRelay, RemoveRelay, ShowStatus, Text, Word,
 };
-use allod_messages::{publisher::Proposals, relays, selling};
+use allod_messages::{HtmlExt, publisher::Proposals, relays, selling};
 use allod_protocol::{
     model::relay::{Category, RelayUrl},
     step::command::Via,
 };
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use strum::IntoEnumIterator;
 
 use crate::framework::{
@@ -33,7 +33,7 @@ pub fn routes() -> Routes {
 }
 
 /// The entry on the Settings screen. `reach` is the word of `status`, or `phone`.
-pub fn setting(reach: &str) -> Markup {
+pub fn setting(reach: &str) -> Html {
     let state = match reach {
         "phone" => "relays-reach-phone",
         "direct" => "relays-reach-direct",
@@ -48,12 +48,12 @@ pub fn setting(reach: &str) -> Markup {
 }
 
 /// Tells somebody whom others can't reach that a relay would help.
-pub fn suggestion(why: impl Phrase) -> Markup {
+pub fn suggestion(why: impl Phrase) -> Html {
     html! { (why.markup()) " " (link_to(HERE, "page-relays-link")) }
 }
 
 /// Says which way a connection takes, or what it lacks.
-pub fn way(peer: &PeerJson) -> Markup {
+pub fn way(peer: &PeerJson) -> Html {
     html! {
         @match peer.via.as_ref().and_then(Word::known) {
             Some(Via::Direct) => (footnote("page-relays-via-direct")),
@@ -116,7 +116,7 @@ pub async fn offers(context: &PageContext) -> Result<Vec<NewsItem>, PageError> {
         .collect())
 }
 
-fn offer_title(peer: &PeerJson) -> Markup {
+fn offer_title(peer: &PeerJson) -> Html {
     say(msg!(
         "relays-offered",
         relay = join_all_names(&peer.offered_relays)
@@ -159,7 +159,7 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
 
     let own_rows = relays.iter().map(|relay| relay_row(&context, relay));
     let invited_rows = by_invitation.iter().map(|(relay, names)| {
-        Row::new(relay.render())
+        Row::new(relay.to_html())
             .badge(icon_badge(Tone::Plain, Icon::Mail))
             .line(msg!(
                 "page-relays-by-invitation",
@@ -167,8 +167,8 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
             ))
     });
     let all_rows = rows(own_rows.chain(invited_rows));
-    let list = if all_rows.0.is_empty() {
-        empty_state(Icon::Mail, "page-relays-none", Markup::default())
+    let list = if all_rows.is_empty() {
+        empty_state(Icon::Mail, "page-relays-none", Html::default())
     } else {
         all_rows
     };
@@ -223,7 +223,7 @@ fn relay_row(context: &PageContext, relay: &RelayJson) -> Row {
         row = row.line(msg!(
             "page-relays-sells",
             things,
-            areas = relay.areas.join(", ").render()
+            areas = relay.areas.join(", ").to_html()
         ));
     }
     if let Some(proxy) = &relay.proxy {
@@ -244,7 +244,7 @@ fn relay_row(context: &PageContext, relay: &RelayJson) -> Row {
 }
 
 /// Asks for the login of each proxy that has lacked it since a restore.
-fn login_cards(context: &PageContext, relays: &[RelayJson]) -> Markup {
+fn login_cards(context: &PageContext, relays: &[RelayJson]) -> Html {
     let waiting = relays.iter().filter(|relay| relay.needs_login);
     html! {
         @for relay in waiting {
@@ -283,12 +283,12 @@ async fn log_in(context: PageContext, sent: FormData) -> PageResult {
     Ok(context.redirect_with_success(HERE, msg!("relays-logged-in", relay)))
 }
 
-fn category_name(word: impl std::fmt::Display) -> Markup {
-    selling::category(lang(), &word.to_string()).render()
+fn category_name(word: impl std::fmt::Display) -> Html {
+    selling::category(lang(), &word.to_string()).to_html()
 }
 
 /// The proxy is never filled in again, since it may hold a password.
-fn render_add_form(context: &PageContext, given: &FormData, is_first_relay: bool) -> Markup {
+fn render_add_form(context: &PageContext, given: &FormData, is_first_relay: bool) -> Html {
     let proxy = Field::text("proxy", "page-relays-proxy-address", "");
     let form = html! {
         form.part method="post" action=(context.form_action(HERE)) data-still {
@@ -310,10 +310,10 @@ fn render_add_form(context: &PageContext, given: &FormData, is_first_relay: bool
             (submit("page-relays-do"))
         }
     };
-    Card::new("page-relays-add").part(form).render()
+    Card::new("page-relays-add").part(form).to_html()
 }
 
-fn render_selling_fields(given: &FormData) -> Markup {
+fn render_selling_fields(given: &FormData) -> Html {
     let sells = given.values("sells");
     let categories = html! {
         @for word in Category::iter().map(Category::as_str) {

@@ -16,7 +16,7 @@ use axum::{
     http::StatusCode,
     response::{IntoResponse, Response},
 };
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     framework::{
@@ -43,9 +43,9 @@ pub fn routes() -> Routes {
 }
 
 /// The row in Settings. A shard has nothing to move, and an employee may not.
-pub fn setting(context: &PageContext) -> Markup {
+pub fn setting(context: &PageContext) -> Html {
     if context.page.host().is_shard() || context.employee.is_some() {
-        return Markup::default();
+        return Html::default();
     }
 
     let (title, line) = if is_iphone_tab(context) {
@@ -150,7 +150,7 @@ async fn under_way(context: &PageContext, relocation: &RelocationJson) -> PageRe
     let (title, content) = match (&relocation.code, &relocation.key) {
         _ if relocation.state == RelocationState::Unconfirmed => {
             let why = locale().terminal_line(msg!("node-relocation-undecided", relay));
-            let notice = Notice::warning(why.unwrap_or_default().render());
+            let notice = Notice::warning(why.unwrap_or_default().to_html());
             (
                 "relocation-staged",
                 html! { (headline("relocation-staged")) (notice) },
@@ -163,7 +163,7 @@ async fn under_way(context: &PageContext, relocation: &RelocationJson) -> PageRe
         (None, Some(key)) => ("relocation-file-title", render_file(context, key)),
         (None, None) => (
             "relocation-preparing",
-            headline("relocation-preparing").render(),
+            headline("relocation-preparing").to_html(),
         ),
     };
 
@@ -187,7 +187,7 @@ async fn under_way(context: &PageContext, relocation: &RelocationJson) -> PageRe
     })
 }
 
-fn render_code(code: &str) -> Markup {
+fn render_code(code: &str) -> Html {
     html! {
         (heading("relocation-code-title", "relocation-code-how-page"))
         div.qr role="img" aria-label=(say_text("relocation-code")) { (drawn(code)) }
@@ -196,7 +196,7 @@ fn render_code(code: &str) -> Markup {
     }
 }
 
-fn render_iphone_steps(code: &str) -> Markup {
+fn render_iphone_steps(code: &str) -> Html {
     let step = |number: &str, text: &'static str| Row::new(text).badge(letter_badge(number));
     let steps = rows([
         step("1", "relocation-iphone-copy"),
@@ -211,7 +211,7 @@ fn render_iphone_steps(code: &str) -> Markup {
     }
 }
 
-fn render_copy_field(code: &str) -> Markup {
+fn render_copy_field(code: &str) -> Html {
     let text = html! { textarea #code readonly rows="3" spellcheck="false" { (code) } };
     html! {
         div.stack data-copy=(say_text("relocation-copy")) data-copied=(say_text("relocation-copied")) {
@@ -220,7 +220,7 @@ fn render_copy_field(code: &str) -> Markup {
     }
 }
 
-fn render_file(context: &PageContext, key: &str) -> Markup {
+fn render_file(context: &PageContext, key: &str) -> Html {
     html! {
         (heading("relocation-file-title", msg!("relocation-file-key", key)))
         form.stack method="post" action=(context.form_action(FILE)) data-download {
@@ -229,7 +229,7 @@ fn render_file(context: &PageContext, key: &str) -> Markup {
     }
 }
 
-fn render_repeats(relocation: &RelocationJson) -> Markup {
+fn render_repeats(relocation: &RelocationJson) -> Html {
     let peers = join_all_names(&relocation.repeat);
     html! {
         @if !relocation.repeat.is_empty() { (Notice::warning(msg!("relocation-repeat", peers))) }
@@ -237,9 +237,9 @@ fn render_repeats(relocation: &RelocationJson) -> Markup {
 }
 
 /// Lists the companies that hold something, since taking back must not wait for a move.
-async fn render_loans(context: &PageContext) -> Result<Markup, PageError> {
+async fn render_loans(context: &PageContext) -> Result<Html, PageError> {
     if context.is_company() {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
 
     let holdings = OpenGrants::load_all(context).await?.by_company();
@@ -255,7 +255,7 @@ async fn render_loans(context: &PageContext) -> Result<Markup, PageError> {
 }
 
 /// The two ends that rest on the person's word, where no relay can tell which device has the home.
-fn render_forced_ends(context: &PageContext) -> Markup {
+fn render_forced_ends(context: &PageContext) -> Html {
     let form = |summary: &'static str, path: &str, button: &'static str, line: &'static str| {
         let fields = html! { (hidden_field("force", "yes")) (paragraph(line)) };
         context.folded_form(summary, path, button, fields)

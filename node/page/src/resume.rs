@@ -3,7 +3,7 @@
 
 use allod_api::{PeerJson, ResumeLoans, ShowResumption};
 use allod_protocol::step::command::{GrantState, PeerState};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     framework::{
@@ -106,7 +106,7 @@ pub fn waiting_notice(peer: &PeerJson) -> Option<Notice> {
 }
 
 /// Says what her restore waits for at a company that has answered, and does not believe it yet.
-fn describe_wait(peer: &PeerJson) -> Option<Markup> {
+fn describe_wait(peer: &PeerJson) -> Option<Html> {
     peer.objection()
         .map(|objection| peers::describe_doubt(peer, objection))
 }
@@ -156,7 +156,7 @@ pub async fn load_items(context: &PageContext) -> Result<Vec<NewsItem>, PageErro
     Ok(items)
 }
 
-fn waiting_item(name: &str, line: Markup) -> NewsItem {
+fn waiting_item(name: &str, line: Html) -> NewsItem {
     NewsItem::new(Rank::Waits, bdi(name), company_path(name), line)
         .icon(Icon::Clock)
         .tag(Tone::Ask, "restore-waiting")

@@ -16,7 +16,7 @@ use allod_messages::{
     fields::{kind_label, split_path},
     rights::{letter_of, path, state_text},
 };
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use self::summary::{StateLabel, deadline_text, topic};
 use crate::framework::{
@@ -108,7 +108,7 @@ pub fn company_of(view: &LetterJson) -> String {
 }
 
 /// Renders the card of requests on a company's page: the open ones first, and then the newest.
-pub fn sent(requests: &[RequestJson]) -> Markup {
+pub fn sent(requests: &[RequestJson]) -> Html {
     let mut listed = Vec::from_iter(requests.iter().filter(|request| is_listed(request)));
     listed.sort_by_key(|request| (request.next.is_none(), Reverse(request.asked)));
     listed.truncate(LINES_PER_PAGE);
@@ -116,14 +116,14 @@ pub fn sent(requests: &[RequestJson]) -> Markup {
 
     let row = |request: &&RequestJson| {
         Row::new(link_to(path(&request.request), topic(request)))
-            .line(locale().day(&request.asked).render())
+            .line(locale().day(&request.asked).to_html())
             .end(StateLabel::of(request))
     };
     let mut section = Card::new("label-requests").part(rows(first.iter().map(row)));
     if !rest.is_empty() {
         section = section.part(fold("page-queue-earlier", rows(rest.iter().map(row))));
     }
-    section.render()
+    section.to_html()
 }
 
 async fn show_request(context: PageContext, id: String) -> PageResult {
@@ -155,7 +155,7 @@ async fn show_request(context: PageContext, id: String) -> PageResult {
     context.screen(Tab::Companies, topic(&request)).show(html! {
         (back_link("/requests", "label-requests"))
         (header)
-        (sides(main, facts_card(&context, &request).render()))
+        (sides(main, facts_card(&context, &request).to_html()))
     })
 }
 
@@ -204,7 +204,7 @@ fn history_card(request: &RequestJson) -> Card {
     }
     if let Some(answer) = &request.answer {
         events.push(explained_row(
-            state_text(&locale(), request).render(),
+            state_text(&locale(), request).to_html(),
             answer,
         ));
     }
@@ -215,7 +215,7 @@ fn event_row(event: impl Phrase, at: &Time) -> Row {
     Row::plain(event).end(html! { span.hint { (locale().day(at)) } })
 }
 
-fn explained_row(event: Markup, explanation: &ExplanationJson) -> Row {
+fn explained_row(event: Html, explanation: &ExplanationJson) -> Row {
     event_row(event, &explanation.at)
         .line(quote_if_any(&explanation.ground))
         .line(quote_if_any(&explanation.text))
@@ -223,17 +223,17 @@ fn explained_row(event: Markup, explanation: &ExplanationJson) -> Row {
 }
 
 /// Somebody's own words in quotation marks, or nothing if there are none.
-pub fn quote_if_any(words: &str) -> Markup {
+pub fn quote_if_any(words: &str) -> Html {
     html! { @if !words.is_empty() { (quoted(words)) } }
 }
 
 /// Says to whom a company passed a request on, if to anybody.
-pub fn render_passed_to(names: &[String]) -> Markup {
+pub fn render_passed_to(names: &[String]) -> Html {
     html! { @if !names.is_empty() { (say("rights-column-passed")) " " (bdi(&names.join(", "))) } }
 }
 
 /// Names the paths of the person's request in words.
-fn name_paths(paths: &[String]) -> Markup {
+fn name_paths(paths: &[String]) -> Html {
     join_full_list(paths.iter().map(|path| match split_path(path) {
         (kind, "" | "*" | "me", "") => bdi(&kind_label(&locale(), kind)),
         (kind, id, "") => bdi(&format!("{} ({id})", kind_label(&locale(), kind))),

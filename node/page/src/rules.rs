@@ -7,7 +7,7 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_messages::fields::{kind_label, purpose};
 use allod_protocol::model::purpose::Purpose;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     domain::identity,
@@ -57,12 +57,12 @@ async fn rules_screen(context: PageContext) -> PageResult {
     context.screen(Tab::Companies, "page-rules").show(html! {
         (heading("page-rules", "page-rules-lead"))
         (context.companies_tabs("/rules").await?)
-        (even_sides(refusing.render(), lending.render()))
+        (even_sides(refusing.to_html(), lending.to_html()))
     })
 }
 
 /// Names what a rule's selector covers.
-fn describe_selector(selector: &str) -> Markup {
+fn describe_selector(selector: &str) -> Html {
     match selector {
         "contact/*" => say("page-rules-what-contacts"),
         "identity" => say("page-rules-what-identity"),
@@ -76,14 +76,14 @@ fn describe_selector(selector: &str) -> Markup {
     }
 }
 
-fn describe_purposes(terms: &[&str]) -> Markup {
+fn describe_purposes(terms: &[&str]) -> Html {
     if terms == ADS {
         return say("page-rules-ads");
     }
     join_with_or(terms.iter().map(|term| purpose(&locale(), term)))
 }
 
-fn join_with_or(parts: impl Iterator<Item = Markup>) -> Markup {
+fn join_with_or(parts: impl Iterator<Item = Html>) -> Html {
     html! {
         @for (place, part) in parts.enumerate() {
             @if place > 0 { " " (say("page-rules-or")) " " } (part)
@@ -92,7 +92,7 @@ fn join_with_or(parts: impl Iterator<Item = Markup>) -> Markup {
 }
 
 /// Names a rule, such as "Toits d’Avril" or "Anyone who asks for your phone".
-fn describe_rule(rule: &RuleJson, render_peer: fn(&str) -> Markup) -> Markup {
+fn describe_rule(rule: &RuleJson, render_peer: fn(&str) -> Html) -> Html {
     let terms = as_strs(&rule.purposes);
     let things = if rule.what.is_empty() {
         say("page-rules-something")
@@ -147,7 +147,7 @@ fn rule_rows(context: &PageContext, rule: &RuleJson) -> Vec<Row> {
     lines
 }
 
-fn refuse_form(context: &PageContext, overview: &Overview) -> Markup {
+fn refuse_form(context: &PageContext, overview: &Overview) -> Html {
     let companies = overview
         .companies
         .iter()
@@ -174,7 +174,7 @@ fn refuse_form(context: &PageContext, overview: &Overview) -> Markup {
 
 /// Renders one page of the choice among the companies that were lent something and have no rule
 /// yet.
-async fn lend_form(context: &PageContext) -> Result<Markup, PageError> {
+async fn lend_form(context: &PageContext) -> Result<Html, PageError> {
     // One more than this page shows tells whether another page follows.
     let limit = context.page_offset().saturating_add(LINES_PER_PAGE + 1);
     let request = ListRuleCandidates::new().limit(limit);
@@ -266,7 +266,7 @@ fn loan_item(reader: &NewsContext, loan: &RuleLoanJson) -> NewsItem {
 }
 
 /// Says in which ways an ask goes beyond the usual. This is the text of the notice on its sheet.
-fn describe_flags(flags: &[AskFlagJson]) -> Markup {
+fn describe_flags(flags: &[AskFlagJson]) -> Html {
     html! {
         @for flag in flags {
             @let id = match flag.beyond.known() {
@@ -279,6 +279,6 @@ fn describe_flags(flags: &[AskFlagJson]) -> Markup {
 }
 
 /// Renders the notice about an ask that goes beyond the usual, if it does.
-pub fn flags(flags: &[AskFlagJson]) -> Markup {
+pub fn flags(flags: &[AskFlagJson]) -> Html {
     html! { @if !flags.is_empty() { (Notice::new(Icon::Warning, describe_flags(flags))) } }
 }

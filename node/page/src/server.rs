@@ -53,7 +53,7 @@ use hyper_util::{
     rt::{TokioIo, TokioTimer},
     service::TowerToHyperService,
 };
-use maud::Markup;
+use maud::Html;
 use serde::{Deserialize, Serialize};
 use tokio::{
     net::{TcpListener, TcpStream},
@@ -180,7 +180,7 @@ impl Host for Server {
         self.auth.has_unlocked_session(headers)
     }
 
-    fn set_flash(&self, headers: &HeaderMap, message: Markup) {
+    fn set_flash(&self, headers: &HeaderMap, message: Html) {
         self.auth.set_flash(headers, message);
     }
 

@@ -13,7 +13,7 @@ use allod_client::ClientError;
 use allod_messages::terms::title;
 use allod_protocol::sharing::terms::sets;
 use axum::response::Response;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use self::clauses::{clause_rows, enforcement_tag, everyday_sentence, signed_sentence};
 pub use self::{clauses::numbered, proposal::path};
@@ -54,7 +54,7 @@ async fn terms_screen(context: PageContext) -> PageResult {
         agreements = agreements.part(empty_state(
             Icon::Contract,
             "terms-no-agreements",
-            Markup::default(),
+            Html::default(),
         ));
     } else {
         agreements = agreements.part(proposal_table(context.current_page(&proposals)));
@@ -111,15 +111,15 @@ fn proposal_table(proposals: &[ProposalJson]) -> Table {
 }
 
 /// Renders the form that proposes these terms to a company, if there is a company.
-async fn load_proposal_form(context: &PageContext, set: &TermsJson) -> Result<Markup, PageError> {
+async fn load_proposal_form(context: &PageContext, set: &TermsJson) -> Result<Html, PageError> {
     let companies = context.page.features().addressees(context).await?;
     if companies.is_empty() {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
 
     let options = companies
         .iter()
-        .map(|(handle, name)| (handle, name.render()));
+        .map(|(handle, name)| (handle, name.to_html()));
     let fields = html! {
         (no_default_button())
         (hidden_field("terms", &set.terms))
@@ -177,7 +177,7 @@ fn is_unsigned(under: &TermsChoiceJson) -> bool {
 
 /// The part of a form that shows the terms of a loan, which needs no card around it. Where they are
 /// not signed, its input `terms` offers the basic ones.
-pub fn going_with(under: &TermsChoiceJson, peer: &str, recipients: &[RecipientJson]) -> Markup {
+pub fn going_with(under: &TermsChoiceJson, peer: &str, recipients: &[RecipientJson]) -> Html {
     if under.state == TermsState::BuiltIn {
         return card(fold("terms-page-basic", basic_rows(under, recipients)));
     }
@@ -187,7 +187,7 @@ pub fn going_with(under: &TermsChoiceJson, peer: &str, recipients: &[RecipientJs
             .id("their-terms")
             .part(rows(under.changes.iter().map(proposal::change_row)))
             .footer(footnote("terms-page-lending-accepts"))
-            .render();
+            .to_html();
     }
 
     // Signed terms keep their words, so recipients are an exception to them.
@@ -208,22 +208,22 @@ pub fn going_with(under: &TermsChoiceJson, peer: &str, recipients: &[RecipientJs
         let basic = Choice::checkbox("terms", sets::BUILT_IN, sets::BUILT_IN);
         terms = terms.part(basic.label_with_title("terms-page-anyway", "terms-hint-built-in"));
     }
-    terms.render()
+    terms.to_html()
 }
 
 /// Renders the basic terms with their name, for a disclosure.
-pub fn basic_clauses(under: &TermsChoiceJson, recipients: &[RecipientJson]) -> Markup {
+pub fn basic_clauses(under: &TermsChoiceJson, recipients: &[RecipientJson]) -> Html {
     html! { (paragraph(bold("terms-page-basic"))) (basic_rows(under, recipients)) }
 }
 
-fn basic_rows(under: &TermsChoiceJson, recipients: &[RecipientJson]) -> Markup {
+fn basic_rows(under: &TermsChoiceJson, recipients: &[RecipientJson]) -> Html {
     let clauses = under.clauses.iter();
     clause_rows(clauses.map(|clause| basic_sentence(clause, recipients)))
 }
 
 /// Renders a clause of the basic terms. A loan with recipients goes under the second built-in
 /// agreement, which lets the company pass it on to them.
-fn basic_sentence(clause: &ClauseJson, recipients: &[RecipientJson]) -> Markup {
+fn basic_sentence(clause: &ClauseJson, recipients: &[RecipientJson]) -> Html {
     if clause.clause == "no-sharing" && !recipients.is_empty() {
         say(msg!(
             "recipients-clause",
@@ -234,7 +234,7 @@ fn basic_sentence(clause: &ClauseJson, recipients: &[RecipientJson]) -> Markup {
     }
 }
 
-fn recipient_names(recipients: &[RecipientJson]) -> Markup {
+fn recipient_names(recipients: &[RecipientJson]) -> Html {
     join_all_names(recipients.iter().map(|recipient| &recipient.name))
 }
 

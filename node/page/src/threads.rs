@@ -14,7 +14,7 @@ use allod_protocol::{
     exchanges::threads::MessageState,
     step::command::{NodeKind, PeerState},
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use self::links::KnownSites;
 use crate::{
@@ -50,7 +50,7 @@ pub fn path(id: &str) -> String {
 }
 
 /// Renders the link from a company's screen to its thread.
-pub fn button(peer: &PeerJson) -> Markup {
+pub fn button(peer: &PeerJson) -> Html {
     secondary_button_to(path(&peer.id), "threads-place")
 }
 
@@ -113,7 +113,7 @@ async fn unnoticed_item(reader: &NewsContext) -> Result<Option<NewsItem>, Client
 }
 
 /// Renders the line beside a company's Send button. A closed app hears nothing.
-pub fn unnoticed_hint(context: &PageContext) -> Markup {
+pub fn unnoticed_hint(context: &PageContext) -> Html {
     html! { @if context.is_company() { (footnote("threads-seen-later")) } }
 }
 
@@ -131,7 +131,7 @@ fn thread_item(reader: &NewsContext, thread: &ThreadJson) -> NewsItem {
 }
 
 /// Renders the peer's name, in quotation marks if the peer chose it.
-fn render_peer_name(thread: &ThreadJson) -> Markup {
+fn render_peer_name(thread: &ThreadJson) -> Html {
     if thread.self_named {
         quoted(&thread.peer)
     } else {
@@ -140,7 +140,7 @@ fn render_peer_name(thread: &ThreadJson) -> Markup {
 }
 
 /// Renders the link to the next page of the screen at `path`, if there is one.
-fn render_older_link(path: &str, next: Option<&str>) -> Markup {
+fn render_older_link(path: &str, next: Option<&str>) -> Html {
     html! { @if let Some(next) = next { (link_to(Url::new(path).with_param("after", next), "threads-older")) } }
 }
 
@@ -290,7 +290,7 @@ fn thread_header(
     header.menu(Menu::new(bdi(name)).item(mute_button))
 }
 
-fn render_send_form(context: &PageContext, peer: &PeerJson, text: &str) -> Markup {
+fn render_send_form(context: &PageContext, peer: &PeerJson, text: &str) -> Html {
     if peer.state != PeerState::Paired {
         return html! { div.part { (footnote(say_about("threads-cannot-write", &petname_text(peer)))) } };
     }

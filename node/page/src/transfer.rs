@@ -2,7 +2,7 @@
 
 use allod_api::TransferJson;
 use allod_messages::{bills::transfer_fields, insights::figures::parse_number};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     framework::{bdi, parts::*},
@@ -10,7 +10,7 @@ use crate::{
 };
 
 /// Renders each value that a bank's form asks for, and the code that a banking app scans.
-pub fn render(transfer: &TransferJson) -> Markup {
+pub fn render(transfer: &TransferJson) -> Html {
     let locale = locale();
     let amount = locale.money(parse_number(&transfer.amount), &transfer.currency);
     let list = html! {
@@ -30,11 +30,11 @@ pub fn render(transfer: &TransferJson) -> Markup {
             (footnote("documents-transfer-scan"))
         });
     }
-    card.render()
+    card.to_html()
 }
 
 /// Renders a value with a button that copies it. Without a script, the value can be selected.
-fn render_copyable(label: &str, printed: &str, value: &str) -> Markup {
+fn render_copyable(label: &str, printed: &str, value: &str) -> Html {
     html! {
         span.copyable {
             (bdi(printed))

@@ -36,7 +36,7 @@ use allod_protocol::{
     step::store::Row,
 };
 use axum::{Router, body::Bytes, http::HeaderMap};
-use maud::Markup;
+use maud::Html;
 use tokio::sync::{Mutex as AsyncMutex, MutexGuard};
 use zeroize::Zeroizing;
 
@@ -61,7 +61,7 @@ struct App {
 struct Session {
     lang: Lang,
     /// The message that the next screen shows.
-    pending_message: Option<Markup>,
+    pending_message: Option<Html>,
 }
 
 /// Opens the stored home, if there is one, and returns the router of all screens.
@@ -232,7 +232,7 @@ impl Host for App {
         true
     }
 
-    fn set_flash(&self, _: &HeaderMap, message: Markup) {
+    fn set_flash(&self, _: &HeaderMap, message: Html) {
         locked(&self.session).pending_message = Some(message);
     }
 

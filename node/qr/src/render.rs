@@ -301,7 +301,7 @@ mod tests {
         }
     }
 
-    /// Draws the rectangles of the one path that the code is.
+    /// Draws the rectangles of the black path.
     fn rasterised(svg: &str) -> Vec<u8> {
         let between = |before: &str, after: &str| {
             let start = svg.find(before).expect("the part is there") + before.len();
@@ -309,7 +309,7 @@ mod tests {
         };
         let side: u32 = between("viewBox=\"0 0 ", " ").parse().unwrap();
         let mut picture = GrayImage::from_pixel(side, side, Luma([255]));
-        for rectangle in between(" d=\"", "\"").split('M').skip(1) {
+        for rectangle in between("#000000\" d=\"", "\"").split('M').skip(1) {
             let numbers: Vec<u32> = rectangle
                 .split(|other: char| !other.is_ascii_digit())
                 .filter_map(|number| number.parse().ok())

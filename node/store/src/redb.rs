@@ -1,4 +1,4 @@
-//! The store on redb 4.6, which uses one copy-on-write file with a checksum on every page.
+//! The store on redb 5, which uses one copy-on-write file with a checksum on every page.
 //!
 //! Each commit is one durable transaction. After an unclean shutdown redb verifies every checksum
 //! (0.4 s for a million rows), and falls back to the previous commit if the last one is torn. An
@@ -13,7 +13,9 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use ::redb::{Database, DatabaseError, ReadOnlyTable, ReadableDatabase, TableDefinition};
+use ::redb::{
+    Database, DatabaseError, ReadOnlyTable, ReadableDatabase, ReadableTable, TableDefinition,
+};
 use allod_platform::home::Pinned;
 use allod_protocol::step::store::{Batch, Row, Store, StoreFault, View};
 
@@ -127,7 +129,7 @@ impl View for RedbStore {
         self.with_rows(|rows| {
             let start = crate::scan_start(prefix, after);
             let rows = rows
-                .range::<&[u8]>(start.as_slice()..)
+                .range(start.as_slice()..)
                 .map_err(redb_fault)?
                 .map(|row| row.map_err(redb_fault));
             crate::take_while_prefixed(prefix, rows, |(key, _)| key.value())

@@ -29,7 +29,9 @@ const LAST_USE_WRITE_INTERVAL: Duration = Duration::from_secs(600);
 
 id!(
     /// One key of the gateway. The id is no secret.
-    KeyId, "k-");
+    KeyId,
+    "k-"
+);
 
 /// The SHA-256 of a key's secret.
 #[derive(Clone, Copy, Debug)]

@@ -72,7 +72,9 @@ const LIST_COMMAND: &str = "letter list";
 
 id!(
     /// The id of a rights request.
-    RequestId, "r-");
+    RequestId,
+    "r-"
+);
 
 /// The stored state of one rights request, on either side. It is created when the request is sent
 /// or arrives, and deleted once it has ended and is no longer retained as proof.

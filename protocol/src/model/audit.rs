@@ -11,7 +11,9 @@ use crate::model::{
 
 id!(
     /// One login of an employee. A name that is added again gets another.
-    LoginId, "e-");
+    LoginId,
+    "e-"
+);
 
 /// How somebody reached the node.
 #[derive(

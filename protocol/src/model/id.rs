@@ -105,38 +105,60 @@ pub(crate) use id;
 
 id!(
     /// A relationship between two paired nodes. Each side draws its own id and never sends it.
-    RelationshipId, "c-");
+    RelationshipId,
+    "c-"
+);
 id!(
     /// One writer's log.
-    LogId, "l-");
+    LogId,
+    "l-"
+);
 id!(
     /// Identifies a relationship to the receiver in the first message of a session.
-    RouteId, "w-");
+    RouteId,
+    "w-"
+);
 id!(
     /// One grant.
-    GrantId, "g-");
+    GrantId,
+    "g-"
+);
 id!(
     /// A file into which a company downloaded customers. It is never sent.
-    DownloadId, "d-");
+    DownloadId,
+    "d-"
+);
 id!(
     /// One ask.
-    AskId, "a-");
+    AskId,
+    "a-"
+);
 id!(
     /// One open invitation. The id is never sent.
-    InvitationId, "v-");
+    InvitationId,
+    "v-"
+);
 id!(
     /// One counter code, on its company's node. The id is never sent.
-    CodeId, "q-");
+    CodeId,
+    "q-"
+);
 id!(
     /// One import. The id is never sent.
-    ImportId, "n-");
+    ImportId,
+    "n-"
+);
 id!(
     /// A record of a lent column, as the other side sees it.
-    Pseudonym, "p-");
+    Pseudonym,
+    "p-"
+);
 id!(
     /// One assistant. The id is derived from the name, so that a client finds its socket without
     /// reading the home.
-    AgentId, "agent-");
+    AgentId,
+    "agent-"
+);
 
 macro_rules! number {
     ($(#[$doc:meta])* $name:ident) => {
@@ -155,17 +177,21 @@ macro_rules! number {
 number!(
     /// A connection to another node. The network numbers them, and uses no number twice within a
     /// run.
-    Link);
+    Link
+);
 number!(
     /// Stands for the network address of a caller, within one run. Callers from one place have the
     /// same.
-    Origin);
+    Origin
+);
 number!(
     /// A request from another node that waits for our answer. The network numbers them.
-    Exchange);
+    Exchange
+);
 number!(
     /// A request or a dial of ours. The engine numbers them.
-    OutboundId);
+    OutboundId
+);
 
 /// Set in the numbers of links and exchanges that go through a relay.
 pub const THROUGH_RELAY: u64 = 1 << 62;

@@ -11,10 +11,14 @@ use crate::model::{id::id, limits::RELAY_URL_MAX_BYTES};
 
 id!(
     /// A quote request. Its owner and each company that receives it know it under different ids.
-    QuoteRequestId, "i-");
+    QuoteRequestId,
+    "i-"
+);
 id!(
     /// An offer or a quote.
-    OfferId, "o-");
+    OfferId,
+    "o-"
+);
 
 /// What a quote request or an offer is about.
 #[derive(

@@ -57,10 +57,14 @@ const LIST_COMMAND: &str = "terms list";
 
 id!(
     /// The id of a proposal. It is the salt of the first text, so the signatures cover it.
-    ProposalId, "t-");
+    ProposalId,
+    "t-"
+);
 id!(
     /// The id of a signed agreement, which is the first half of its hash.
-    AgreementId, "s-");
+    AgreementId,
+    "s-"
+);
 
 impl AgreementId {
     /// The id of the agreement with this hash.

@@ -68,10 +68,11 @@ pub fn binary() -> &'static Path {
         }
 
         let test = std::env::current_exe().expect("this test has a path");
-        // Tests lie in `deps`, and the benchmark beside the program.
-        let mut folders = test.ancestors().skip(1);
-        let folder = folders.find(|folder| !folder.ends_with("deps"));
-        let program = folder.expect("a file lies in a folder").join("allod");
+        // Tests lie in `build/PACKAGE/HASH/out`, and the benchmark beside the program.
+        let folder = test.parent().expect("a file lies in a folder");
+        let levels_up = if folder.ends_with("out") { 4 } else { 0 };
+        let profile = folder.ancestors().nth(levels_up);
+        let program = profile.expect("cargo built this test").join("allod");
         let changed = |file: &Path| file.metadata().and_then(|file| file.modified()).ok();
         let built = changed(&program);
 

@@ -1,5 +1,10 @@
 //! A libp2p peer without limits, which sends whatever streams and frames an attack needs.
 
+#![expect(
+    unreachable_code,
+    reason = "libp2p's derive passes on events that cannot occur"
+)]
+
 use std::{
     io,
     net::{Ipv4Addr, SocketAddr},

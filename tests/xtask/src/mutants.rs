@@ -30,7 +30,7 @@ name = "everything"
 edition = "2024"
 
 [dependencies]
-allod-node.workspace = true
+allod-node.path = "../node"
 allod-tests.path = "../tests"
 "#;
 

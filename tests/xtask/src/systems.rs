@@ -9,7 +9,7 @@ use std::{
 
 use crate::{
     package,
-    shell::{self, Done, build_shipped, output},
+    shell::{self, Done, build_shipped, cargo, output},
 };
 
 const WINDOWS: &str = "x86_64-pc-windows-gnu";
@@ -40,11 +40,11 @@ const PORTABLE: [&str; 17] = [
 const FOR_COMPUTERS: [&str; 6] = ["clap", "hyper", "libp2p", "rusqlite", "rustls", "sled"];
 
 /// The variables by which the tools are found.
-pub struct Tools(Vec<(String, String)>);
+struct Tools(Vec<(String, String)>);
 
 impl Tools {
     /// Installs what is missing for these systems, into `ALLOD_CROSS` or else `target/cross`.
-    pub fn of(systems: &str) -> Done<Self> {
+    fn of(systems: &str) -> Done<Self> {
         let folder =
             env::var_os("ALLOD_CROSS").map_or_else(|| shell::target().join("cross"), PathBuf::from);
         let printed = output(
@@ -60,45 +60,17 @@ impl Tools {
         ))
     }
 
-    /// The tools that build for WebAssembly: the installed Rust if it can, or else one from
-    /// conda-forge.
-    pub fn for_web() -> Done<Self> {
-        let library = output(&mut shell::command(
-            "rustc",
-            &format!("--print target-libdir --target {WASM}"),
-        ))?;
-        if Path::new(&library).exists() {
-            return Ok(Self(Vec::new()));
-        }
-
-        if !shell::has_tool("micromamba") {
-            return Err(format!(
-                "This Rust can't build for WebAssembly.\ntry: rustup target add {WASM}"
-            )
-            .into());
-        }
-        Self::of("web")
-    }
-
-    /// A command that finds these tools, and not the compiler that built this program.
-    pub fn command(&self, program: impl AsRef<OsStr>, line: &str) -> Command {
+    /// A command that finds these tools.
+    fn command(&self, program: impl AsRef<OsStr>, line: &str) -> Command {
         let mut command = shell::command(program, line);
-        command
-            .envs(self.0.iter().cloned())
-            .env_remove("CARGO")
-            .env_remove("LD_LIBRARY_PATH");
+        command.envs(self.0.iter().cloned());
         command
     }
 
     fn cargo(&self, verb: &str, target: &str, line: &str) -> Done {
-        let from_source = if [WINDOWS, ARM].contains(&target) {
-            "-Zbuild-std"
-        } else {
-            ""
-        };
         shell::run(&mut self.command(
             "cargo",
-            &format!("{verb} --locked {from_source} --target {target} {line}"),
+            &format!("{verb} --locked --target {target} {line}"),
         ))
     }
 
@@ -118,6 +90,18 @@ impl Tools {
     }
 }
 
+/// Fails with advice unless the installed Rust can build for WebAssembly.
+pub fn require_wasm() -> Done {
+    let library = output(&mut shell::command(
+        "rustc",
+        &format!("--print target-libdir --target {WASM}"),
+    ))?;
+    if Path::new(&library).exists() {
+        return Ok(());
+    }
+    Err(format!("This Rust can't build for WebAssembly.\ntry: rustup target add {WASM}").into())
+}
+
 /// Runs clippy on `node/platform` for Windows and macOS.
 pub fn lint_platform() -> Done {
     let tools = Tools::of("")?;
@@ -133,12 +117,11 @@ pub fn lint_platform() -> Done {
 
 /// Checks the dependencies of the portable crates for WebAssembly, and runs clippy on them.
 pub fn lint_portable() -> Done {
-    let tools = Tools::for_web()?;
+    require_wasm()?;
     let packages = PORTABLE.map(|name| format!("-p allod-{name}")).join(" ");
-    let tree = output(&mut tools.command(
-        "cargo",
-        &format!("tree --locked --target {WASM} --edges normal {packages}"),
-    ))?;
+    let tree = output(&mut cargo(&format!(
+        "tree --locked --target {WASM} --edges normal {packages}"
+    )))?;
     if let Some(name) = tree
         .split_whitespace()
         .find(|word| FOR_COMPUTERS.contains(word))
@@ -146,11 +129,9 @@ pub fn lint_portable() -> Done {
         return Err(format!("A portable crate depends on {name} in WebAssembly.").into());
     }
 
-    tools.cargo(
-        "clippy",
-        WASM,
-        &format!("--quiet {packages} -- -D warnings"),
-    )
+    shell::run(&mut cargo(&format!(
+        "clippy --locked --quiet --target {WASM} {packages} -- -D warnings"
+    )))
 }
 
 /// Makes the packages for all systems, and their checksums.

@@ -12,7 +12,7 @@ use std::{
 
 use crate::{
     shell::{self, Done, cargo, command, output, root},
-    systems::{Tools, WASM},
+    systems::{WASM, require_wasm},
 };
 
 /// Each crate's library, with the name under which the app loads it.
@@ -51,13 +51,12 @@ fn build_in(build: Build, target: &Path) -> Done<PathBuf> {
         Build::Quick => ("dev", "debug", "web-quick"),
         Build::Shipped => ("web", "web", "web"),
     };
-    let tools = Tools::for_web()?;
+    require_wasm()?;
     let bindgen = bindgen()?;
     let scratch = target.join("cross/target");
-    let mut compile = tools.command(
-        "cargo",
-        &format!("build --locked --target {WASM} --profile {profile}"),
-    );
+    let mut compile = cargo(&format!(
+        "build --locked --target {WASM} --profile {profile}"
+    ));
 
     for (library, _) in MODULES {
         compile.arg("-p").arg(library.replace('_', "-"));
@@ -65,11 +64,8 @@ fn build_in(build: Build, target: &Path) -> Done<PathBuf> {
     compile.arg("--target-dir").arg(&scratch);
 
     if build == Build::Shipped {
-        shell::run(&mut tools.command("cargo", "fetch --quiet --locked"))?;
-        compile.env(
-            "CARGO_ENCODED_RUSTFLAGS",
-            without_paths(&tools)?.join("\x1f"),
-        );
+        shell::run(&mut cargo("fetch --quiet --locked"))?;
+        compile.env("CARGO_ENCODED_RUSTFLAGS", without_paths()?.join("\x1f"));
     }
 
     shell::run(&mut compile)?;
@@ -98,13 +94,13 @@ fn build_in(build: Build, target: &Path) -> Done<PathBuf> {
 }
 
 /// The compiler's options that keep this machine's paths out of the panic messages.
-fn without_paths(tools: &Tools) -> Done<Vec<String>> {
+fn without_paths() -> Done<Vec<String>> {
     let home = env::var_os("CARGO_HOME")
         .map(PathBuf::from)
         .or_else(|| Some(env::home_dir()?.join(".cargo")));
     let remap = |from: &Path, to: &str| format!("--remap-path-prefix={}={to}", from.display());
-    let library = Path::new(&output(&mut tools.command("rustc", "--print sysroot"))?)
-        .join("lib/rustlib/src/rust");
+    let library =
+        Path::new(&output(&mut command("rustc", "--print sysroot"))?).join("lib/rustlib/src/rust");
     let mut options = vec![remap(root(), "."), remap(&library, "/rust")];
     for registry in fs::read_dir(home.ok_or("Cargo's home is unknown.")?.join("registry/src"))? {
         options.push(remap(&registry?.path(), "/crates"));
@@ -233,7 +229,7 @@ pub fn compress(app: &Path) -> Done {
 pub fn publish() -> Done {
     let out = build(Build::Shipped)?;
     compress(&out)?;
-    let compiler = output(&mut Tools::for_web()?.command("rustc", "--version"))?;
+    let compiler = output(&mut command("rustc", "--version"))?;
     println!(
         "The app is in {}. The same sources give the same SHA256SUMS with {compiler}.",
         out.display()

@@ -15,7 +15,7 @@ use allod_protocol::model::time::Timestamp;
 use data_encoding::HEXUPPER;
 use rcgen::{
     BasicConstraints, Certificate, CertificateParams, DnType, ExtendedKeyUsagePurpose, IsCa,
-    KeyPair, KeyUsagePurpose, date_time_ymd,
+    Issuer, KeyPair, KeyUsagePurpose, date_time_ymd,
 };
 use zeroize::Zeroizing;
 
@@ -57,16 +57,17 @@ fn generate(
     let mut authority = new_params(Vec::new(), format!("Allod {host}"), from, until)?;
     authority.is_ca = IsCa::Ca(BasicConstraints::Constrained(0));
     authority.key_usages = vec![KeyUsagePurpose::KeyCertSign];
-    let authority = authority.self_signed(&authority_key)?;
+    let certificate = authority.self_signed(&authority_key)?;
+    let issuer = Issuer::new(authority, authority_key);
 
     let mut leaf = new_params(vec![host.to_owned()], host.to_owned(), from, until)?;
     leaf.use_authority_key_identifier_extension = true;
     leaf.key_usages = vec![KeyUsagePurpose::DigitalSignature];
     leaf.extended_key_usages = vec![ExtendedKeyUsagePurpose::ServerAuth];
-    let leaf = leaf.signed_by(&host_key, &authority, &authority_key)?;
+    let leaf = leaf.signed_by(&host_key, &issuer)?;
 
     let key_pem = Zeroizing::new(host_key.serialize_pem());
-    Ok((authority, Zeroizing::new(leaf.pem() + &key_pem)))
+    Ok((certificate, Zeroizing::new(leaf.pem() + &key_pem)))
 }
 
 fn new_params(

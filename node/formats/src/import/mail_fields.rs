@@ -2,7 +2,7 @@
 
 use allod_protocol::model::time::Timestamp;
 use allod_text::time_text::format_sortable;
-use mail_parser::{HeaderValue, parsers::MessageStream};
+use mail_parser::{HeaderForm, ParsedValue};
 
 /// The most bytes in an address.
 pub(super) const ADDRESS_MAX_BYTES: usize = 120;
@@ -86,19 +86,19 @@ impl<'m> HeaderFields<'m> {
         values.next().is_none().then_some(value)
     }
 
-    /// The value of the topmost header of this name, for the parser.
-    fn stream(&self, name: &str) -> Option<MessageStream<'m>> {
+    /// The value of the topmost header of this name, parsed in this form.
+    fn parsed(&self, name: &str, form: HeaderForm) -> Option<ParsedValue<'m>> {
         let (_, bytes) = self
             .all
             .iter()
             .find(|(known, _)| known.eq_ignore_ascii_case(name.as_bytes()))?;
-        Some(MessageStream::new(&bytes[name.len() + 1..]))
+        Some(form.parse(&bytes[name.len() + 1..]))
     }
 
     /// The decoded value of the topmost header of this name.
     pub(super) fn get(&self, name: &str) -> Option<String> {
-        let value = self.stream(name)?.parse_unstructured();
-        Some(value.as_text().unwrap_or_default().to_owned())
+        let parsed = self.parsed(name, HeaderForm::Text)?;
+        Some(parsed.value().as_text().unwrap_or_default().to_owned())
     }
 
     /// The decoded value in lower case. It is empty if there is no such header.
@@ -110,11 +110,14 @@ impl<'m> HeaderFields<'m> {
     /// address. It tolerates a name with a comma and no quotation marks, and an extra angle
     /// bracket.
     pub(super) fn mailbox(&self, name: &str) -> Option<Mailbox> {
-        let HeaderValue::Address(list) = self.stream(name)?.parse_address() else {
+        let parsed = self.parsed(name, HeaderForm::Addresses)?;
+        let list = parsed.value().as_address()?;
+        if list.has_groups() {
             return None;
-        };
+        }
 
-        let (last, before) = list.as_list()?.split_last()?;
+        let mailboxes = Vec::from_iter(list.mailboxes());
+        let (last, before) = mailboxes.split_last()?;
         let address = last.address()?.rsplit('<').next()?;
         if before.iter().any(|part| part.address().is_some()) {
             return None;
@@ -163,9 +166,10 @@ pub(super) fn is_mail(bytes: &[u8]) -> bool {
 
 /// Converts a header's date to RFC 3339. Only the years from 1980 to 2100 are accepted.
 fn parse_time(text: &str) -> Option<String> {
-    let parsed = MessageStream::new(format!("{text}\n").as_bytes())
-        .parse_date()
-        .into_datetime()?;
+    let parsed = HeaderForm::Date
+        .parse(text.as_bytes())
+        .value()
+        .as_datetime()?;
     let at = Some(parsed.to_timestamp()).filter(|at| (315_532_800..4_102_444_800).contains(at))?;
     Some(format_sortable(Timestamp::from_millis(
         at.unsigned_abs() * 1_000,

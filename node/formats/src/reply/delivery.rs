@@ -46,8 +46,8 @@ fn has_any_phrase(text: &str, phrases: &str) -> bool {
 /// would read.
 pub(super) fn parse_report(mail: &Message<'_>, raw: &str, text: &str) -> Option<Delivery> {
     let header = |name: &'static str| {
-        mail.header_raw(name)
-            .unwrap_or_default()
+        let raw = mail.headers().get(name).map(|header| header.raw_value());
+        String::from_utf8_lossy(raw.unwrap_or_default())
             .trim()
             .to_lowercase()
     };
@@ -74,12 +74,10 @@ pub(super) fn parse_report(mail: &Message<'_>, raw: &str, text: &str) -> Option<
     }
 
     let status = mail
-        .parts
-        .iter()
-        .find(|part| mime::media_type(part).ends_with("delivery-status"));
-    let status = status
-        .and_then(|part| mime::part_bytes(mail, part))
-        .unwrap_or_default();
+        .root()
+        .parts()
+        .find(|part| mime::media_type(*part).ends_with("delivery-status"));
+    let status = status.map(|part| part.decoded()).unwrap_or_default();
     if let Some(delivery) =
         worst_action(&String::from_utf8_lossy(&status)).or_else(|| worst_action(raw))
     {

@@ -109,7 +109,7 @@ fn rewritten(bytes: &[u8], seed: usize) -> Vec<u8> {
         .into_iter()
         .map(|at| rows[at].clone())
         .collect();
-    let separators = [b';', b',', b'\t'];
+    let separators = *b";,\t";
     let terminator = [csv::Terminator::CRLF, csv::Terminator::Any(b'\n')][seed % 2];
     let mut writer = csv::WriterBuilder::new()
         .delimiter(separators[seed % 3])

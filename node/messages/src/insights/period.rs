@@ -2,7 +2,7 @@
 
 use allod_api::{ListPayments, ListSums, NO_CURRENCY, SumJson, Url};
 use jiff::civil::Date;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::figures::{format_month, months_before, parse_day};
 use crate::{letter_format::long_date, locale::Locale};
@@ -142,6 +142,6 @@ fn day_text(day: Option<Date>) -> Option<String> {
 }
 
 /// Renders a figure as a link to its payments.
-pub fn payments_link(payments: &Url, figure: impl Render) -> Markup {
+pub fn payments_link(payments: &Url, figure: impl ToHtml) -> Html {
     html! { a.figure href=(payments.as_str()) { (figure) } }
 }

@@ -4,7 +4,7 @@
 use std::{cell::RefCell, sync::Arc};
 
 use allod_api::LabelJson;
-use maud::{Markup, Render};
+use maud::{Output, ToHtml};
 
 use super::Locale;
 use crate::Message;
@@ -48,25 +48,25 @@ pub fn locale() -> Locale {
     CURRENT.with(|locale| locale.borrow().clone())
 }
 
-impl Render for Message {
-    fn render(&self) -> Markup {
-        locale().say(self.clone())
+impl ToHtml for Message {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(locale().say(self.clone()));
     }
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::Lang;
+    use crate::{HtmlExt, Lang};
 
     #[test]
     fn a_scope_leaves_nothing_to_the_one_around_it() {
         Locale::new(Lang::English).sync_scope(|| {
             Locale::new(Lang::French).sync_scope(|| {
                 Locale::set_of_person(true);
-                assert_eq!(Message::from("page-and").render().0, "et");
+                assert_eq!(Message::from("page-and").to_html().source(), "et");
             });
-            assert_eq!(Message::from("page-and").render().0, "and");
+            assert_eq!(Message::from("page-and").to_html().source(), "and");
             assert!(!locale().of_person);
         });
     }

@@ -1,5 +1,10 @@
 //! A test peer that ignores our rules. It uses libp2p without limits, and sends any frame or hint.
 
+#![expect(
+    unreachable_code,
+    reason = "libp2p's derive passes on events that cannot occur"
+)]
+
 use std::io;
 
 use futures::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt, StreamExt};

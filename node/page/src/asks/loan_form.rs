@@ -7,6 +7,7 @@ use allod_api::{
     AskDetailJson, AskJson, FieldJson, ListOlderLoans, NamesakeJson, TermsState, Text,
 };
 use allod_messages::{
+    HtmlExt,
     fields::{
         FieldGroup, address_around, filled_in_at, group_fields, is_column, is_incomplete_address,
         is_own_address, selector_label, split_path, text_field,
@@ -17,7 +18,7 @@ use allod_protocol::{
     model::{limits::PREVIEW_MAX_VALUES, path::Selector, postal::ADDRESS_KIND, time::Timestamp},
     step::command::Mode,
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::older_loans::OlderLoans;
 use crate::{
@@ -86,7 +87,7 @@ impl<'f> LoanForm<'f> {
 
     /// Renders all that comes before the buttons. A form that comes back with a mistake is filled in
     /// as it was `sent`.
-    pub async fn render(&self, sent: Option<&FormData>) -> Result<Markup, PageError> {
+    pub async fn render(&self, sent: Option<&FormData>) -> Result<Html, PageError> {
         let asked = self.detail.ask.selectors.iter();
         let selectors = Vec::from_iter(asked.map(|asked| asked.selector.clone()));
         let address = sent.and_then(|sent| self.address.find_chosen(sent));
@@ -102,7 +103,7 @@ impl<'f> LoanForm<'f> {
     }
 
     /// Renders the line that could change her mind, `no`, and the button that lends.
-    pub fn render_decision(&self, no: Markup) -> Markup {
+    pub fn render_decision(&self, no: Html) -> Html {
         let is_phone = self.context.is_phone();
         // A phone is not there to be asked for a value.
         let is_impossible = is_phone && self.detail.ask.mode == Mode::Reference;
@@ -127,7 +128,7 @@ impl<'f> LoanForm<'f> {
         sent: &FormData,
         person: &str,
         here: &str,
-    ) -> Result<Result<Loan, Markup>, PageError> {
+    ) -> Result<Result<Loan, Html>, PageError> {
         let until = locale().end_of_day(chosen_end(sent));
         if until.is_none() && sent.value("until") == OTHER_DAY {
             return Ok(Err(failure_text("page-ask-no-day")));
@@ -169,7 +170,7 @@ impl<'f> LoanForm<'f> {
 
         // A day that could be taken for its month is shown as it was read, before it leaves.
         let date_notes = ambiguous_date_notes(&typed);
-        if !date_notes.0.is_empty() {
+        if !date_notes.is_empty() {
             return Ok(Err(html! { (say("page-ask-check-date")) (date_notes) }));
         }
 
@@ -227,7 +228,7 @@ impl<'f> LoanForm<'f> {
     }
 
     /// The selectors of each detail that is ticked or filled in. The error says why that is no loan.
-    fn chosen_details(&self, sent: &FormData) -> Result<Vec<Vec<String>>, Markup> {
+    fn chosen_details(&self, sent: &FormData) -> Result<Vec<Vec<String>>, Html> {
         let split = |detail: &str| Vec::from_iter(detail.split(' ').map(str::to_owned));
         let is_empty = |detail: &[String]| {
             if is_own_address(detail) {
@@ -292,7 +293,7 @@ impl<'f> LoanForm<'f> {
     }
 
     /// Renders each detail, and what must be said about computed answers.
-    pub async fn render_details(&self, sent: Option<&FormData>) -> Result<Markup, PageError> {
+    pub async fn render_details(&self, sent: Option<&FormData>) -> Result<Html, PageError> {
         let values = &self.detail.values;
         let has_fields = self
             .groups
@@ -319,7 +320,7 @@ impl<'f> LoanForm<'f> {
     /// Renders a detail's checkbox, and fields for what it lacks. It starts ticked only if it is
     /// required and not sensitive, and if the person has typed, or will type, all that it would
     /// lend. If she has none of it yet, typing takes the place of the tick.
-    fn render_detail(&self, index: usize, sent: Option<&FormData>) -> Markup {
+    fn render_detail(&self, index: usize, sent: Option<&FormData>) -> Html {
         let (group, is_required) = &self.groups[index];
         let selectors = group.selectors.join(" ");
         let is_address = is_own_address(&group.selectors);
@@ -332,7 +333,7 @@ impl<'f> LoanForm<'f> {
             }
         };
 
-        let has_fields = !fields.0.is_empty();
+        let has_fields = !fields.is_empty();
         let can_be_lent = has_fields || !group.value.is_empty();
         let is_guessed = missing
             .iter()
@@ -364,7 +365,7 @@ impl<'f> LoanForm<'f> {
 
     /// Renders the choice of an address, of which `lines` are lent. A request of another program
     /// may lack some, and then those that it has are named.
-    fn render_address(&self, lines: &[String], sent: Option<&FormData>) -> Markup {
+    fn render_address(&self, lines: &[String], sent: Option<&FormData>) -> Html {
         let label = |line: &String| selector_label(&locale(), line);
         let labels = Vec::from_iter(lines.iter().map(label)).join(", ");
         html! {
@@ -374,7 +375,7 @@ impl<'f> LoanForm<'f> {
     }
 
     /// Renders what the loan is for, who else gets it, when it ends, and its terms.
-    fn render_conditions(&self, sent: Option<&FormData>) -> Markup {
+    fn render_conditions(&self, sent: Option<&FormData>) -> Html {
         let ask = &self.detail.ask;
         let typed = |name| sent.map_or("", |sent| sent.value(name));
         let reason = ask.reason.as_text();
@@ -399,7 +400,7 @@ impl<'f> LoanForm<'f> {
         let lapses = lapse::line_for_lender(self.context, timestamp_of(&self.detail.lapses));
         let risks = html! {
             (footnote("page-ask-only-marked"))
-            @if !lapses.0.is_empty() { p { (lapses) } }
+            @if !lapses.is_empty() { p { (lapses) } }
             @if let Some(basic) = basic { (terms::basic_clauses(basic, &ask.recipients)) }
             p.hint { (help_link(Topic::Verified)) " · " (help_link(Topic::WhoSeesWhat)) }
         };
@@ -472,9 +473,9 @@ fn is_computed_answer(selector: &str) -> bool {
 }
 
 /// Warns if a newcomer's name is, or resembles, that of a company that the person knows.
-pub fn render_namesake(namesake: Option<&NamesakeJson>) -> Markup {
+pub fn render_namesake(namesake: Option<&NamesakeJson>) -> Html {
     let Some(namesake) = namesake else {
-        return Markup::default();
+        return Html::default();
     };
     let id = if namesake.same_name {
         "page-check-in-namesake"
@@ -485,17 +486,17 @@ pub fn render_namesake(namesake: Option<&NamesakeJson>) -> Markup {
 }
 
 /// The name of a detail that can be lent, with a tag if it is sensitive.
-pub fn detail_name(group: &FieldGroup) -> Markup {
+pub fn detail_name(group: &FieldGroup) -> Html {
     html! { (bdi(&group.label)) @if group.is_sensitive() { " " (tag(Tone::Plain, "page-ask-sensitive")) } }
 }
 
 /// Quotes a company's sentence, which must not be able to end its own quotation.
-fn quote_stranger(words: &str) -> Markup {
+fn quote_stranger(words: &str) -> Html {
     quoted(&words.replace(['“', '”', '«', '»', '"'], "'"))
 }
 
 /// The fact that names a loan's purpose. A term that Allod does not know is shown as it is.
-pub fn purpose_fact(term: &str) -> Markup {
+pub fn purpose_fact(term: &str) -> Html {
     let label = locale().find(&purpose_id(term));
     fact("page-ask-for", bdi(label.as_deref().unwrap_or(term)))
 }
@@ -519,7 +520,7 @@ fn offered_ends(ask: &AskJson) -> Vec<(String, String)> {
 
 /// The fact in which a person chooses one of these ends, or another day. It must be the last fact,
 /// and [`other_day_field`] must follow the list.
-pub fn end_fact(mut ends: Vec<(String, String)>, chosen: &str) -> Markup {
+pub fn end_fact(mut ends: Vec<(String, String)>, chosen: &str) -> Html {
     ends.push((OTHER_DAY.to_owned(), say_text("page-ask-until-other")));
     let select = html! {
         select #until name="until" {
@@ -533,12 +534,12 @@ pub fn end_fact(mut ends: Vec<(String, String)>, chosen: &str) -> Markup {
 }
 
 /// The field for a loan's last day, which shows once "Another date" is chosen.
-pub fn other_day_field(typed: &str) -> Markup {
+pub fn other_day_field(typed: &str) -> Html {
     html! { div.part.if-day { (Field::date("day", "page-ask-until-which", typed)) } }
 }
 
 /// The checkbox that keeps a loan up to date.
-pub fn follow_choice(is_checked: bool) -> Markup {
+pub fn follow_choice(is_checked: bool) -> Html {
     Choice::checkbox("follow", "follow", "yes")
         .checked(is_checked)
         .label(html! { span.small { (say("page-ask-follow")) } })

@@ -6,7 +6,7 @@
 
 use allod_api::{GrantJson, ListOlderLoans};
 use allod_messages::fields::{purpose, sources_of};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::framework::{
     Choice, FormData, PageContext, PageError, list_own_details, parts::*, timestamp_of,
@@ -32,14 +32,14 @@ impl OlderLoans {
     }
 
     /// The message with which the sheet must be shown again, if it has not named all these loans.
-    pub fn find_unseen(&self, sent: &FormData) -> Option<Markup> {
+    pub fn find_unseen(&self, sent: &FormData) -> Option<Html> {
         let named = sent.values(NAMED);
         let is_named = |loan: &GrantJson| named.contains(&loan.grant.as_str());
         (!self.0.iter().all(is_named)).then(|| say("older-loan-check"))
     }
 
     /// Renders each loan. None is ticked, unless she did that on a sheet which is shown again.
-    pub fn render(&self, sent: Option<&FormData>) -> Markup {
+    pub fn render(&self, sent: Option<&FormData>) -> Html {
         let ticked = sent.map_or_else(Vec::new, Self::ticked);
         html! {
             @for loan in &self.0 { (hidden_field(NAMED, &loan.grant)) }
@@ -58,7 +58,7 @@ impl OlderLoans {
 }
 
 /// Says what a loan goes on lending, what for, until when, and who else gets it.
-fn describe(loan: &GrantJson) -> Markup {
+fn describe(loan: &GrantJson) -> Html {
     let goes_on = msg!(
         "older-loan-goes-on",
         things = list_own_details(&sources_of(&loan.selectors, loan.address.as_deref())),

@@ -6,7 +6,7 @@ mod destination;
 
 use allod_api::{AskDetailJson, RecipientJson, TermsState};
 use allod_messages::fields::{ME, is_home_line};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use self::destination::{Destination, NAME};
 use super::loan_form::{LoanForm, purpose_fact, render_namesake};
@@ -63,7 +63,7 @@ impl<'f> OrderForm<'f> {
         peer: &str,
         town: Option<&str>,
         sent: Option<&FormData>,
-    ) -> Result<Markup, PageError> {
+    ) -> Result<Html, PageError> {
         let extras = LoanForm::load(self.context, &self.extras, None).await?;
         let known = self.request.order_address.as_deref();
         let destination = if self.request.ask.order.is_none() || known == Some(ME) {
@@ -82,7 +82,7 @@ impl<'f> OrderForm<'f> {
     }
 
     /// Renders who gets the address, what the website keeps, and the terms.
-    fn render_consequences(&self, peer: &str, town: Option<&str>) -> Markup {
+    fn render_consequences(&self, peer: &str, town: Option<&str>) -> Html {
         let ask = &self.request.ask;
         let until = locale().until(timestamp_of(&ask.until));
         let carriers = Vec::from_iter(recipients::carriers(&ask.recipients));
@@ -118,7 +118,7 @@ impl<'f> OrderForm<'f> {
     }
 
     /// Renders the line that could change her mind, `no`, and the button that lends.
-    pub fn render_decision(&self, no: Markup, yes: &'static str) -> Markup {
+    pub fn render_decision(&self, no: Html, yes: &'static str) -> Html {
         let line = if self.context.is_phone() {
             "phone-lend-line"
         } else {
@@ -136,7 +136,7 @@ impl<'f> OrderForm<'f> {
         sent: &FormData,
         person: &str,
         here: &str,
-    ) -> Result<Result<OrderLoan, Markup>, PageError> {
+    ) -> Result<Result<OrderLoan, Html>, PageError> {
         let address = match self.destination.save(self.context, sent, here).await? {
             Ok(record) => record,
             Err(mistake) => return Ok(Err(mistake)),

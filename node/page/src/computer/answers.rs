@@ -5,7 +5,7 @@ use allod_api::{ComputedAnswerJson, GrantJson, ListComputedAnswers, Text};
 use allod_messages::{answers, fields::ME, insights::figures::format_month};
 use allod_protocol::model::relay::ComputedAnswer;
 use jiff::civil::Date;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::framework::{
     OpenGrants, PageContext, PageResult, Routes, Tab, Topic, call_with_index, company_page_link,
@@ -99,7 +99,7 @@ const fn source_id(answer: ComputedAnswer) -> &'static str {
 
 /// Says which of the computed answers that were asked for lack their inputs. They can't be typed
 /// in.
-pub fn not_computed(answers: &[&str]) -> Markup {
+pub fn not_computed(answers: &[&str]) -> Html {
     html! {
         @if !answers.is_empty() {
             p.hint {

@@ -17,7 +17,7 @@ use allod_protocol::{
 use allod_text::time_text;
 use futures::future::try_join_all;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use self::shared_markup::{clock_text, goes_to, may_keep, mistake_text, passphrase_field, path};
 use crate::{
@@ -87,20 +87,20 @@ impl Week {
     }
 
     /// Says how many details it read.
-    fn reading_summary(&self) -> Markup {
+    fn reading_summary(&self) -> Html {
         let count = self.reads.iter().unique_by(|read| &read.path).count();
         say(msg!("agent-read", count))
     }
 
     /// Says how many details it has, and until when.
-    fn holding_summary(&self) -> Markup {
+    fn holding_summary(&self) -> Html {
         let until = self.until.map(clock_text).unwrap_or_default();
         say(msg!("agent-has", count = self.selectors.len(), until))
     }
 
     /// Renders a row for each ask of this week that was declined or under which the assistant read,
     /// newest first.
-    fn activity_rows(&self, asks: &[AskJson]) -> Markup {
+    fn activity_rows(&self, asks: &[AskJson]) -> Html {
         let mut events: Vec<_> = asks
             .iter()
             .filter_map(|ask| self.activity_of(ask))
@@ -110,7 +110,7 @@ impl Week {
         rows(
             events
                 .into_iter()
-                .map(|(at, row)| row.line(locale().moment(at).render())),
+                .map(|(at, row)| row.line(locale().moment(at).to_html())),
         )
     }
 
@@ -151,13 +151,13 @@ impl Week {
 }
 
 /// Names each of these details once.
-fn list_each_detail<'p>(paths: impl Iterator<Item = &'p String>) -> Markup {
+fn list_each_detail<'p>(paths: impl Iterator<Item = &'p String>) -> Html {
     let paths: BTreeSet<&String> = paths.collect();
     join_full_list(paths.into_iter().map(|path| list_own_details(&[path])))
 }
 
 /// Renders the card of Companies that lists the assistants, if there are any.
-pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Markup, PageError> {
+pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Html, PageError> {
     let weeks = try_join_all(agents.iter().map(|agent| Week::load(context, agent))).await?;
     let lines = agents.iter().zip(&weeks).map(|(agent, week)| {
         Row::new(name_link(path(&agent.agent, ""), &agent.agent))
@@ -167,11 +167,11 @@ pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Mark
     Ok(Card::new("agent-yours")
         .link(ASSISTANTS_PATH, "agent-connect")
         .part(rows(lines))
-        .render())
+        .to_html())
 }
 
 /// Renders the card of Settings that leads to connecting an assistant.
-pub fn setting() -> Markup {
+pub fn setting() -> Html {
     let row = Row::new("agent-yours")
         .badge(icon_badge(Tone::Plain, Icon::Message))
         .line("agent-connect-lead")
@@ -198,7 +198,7 @@ async fn new_assistant_screen(context: PageContext) -> PageResult {
     })
 }
 
-fn render_form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> PageResult {
+fn render_form(context: &PageContext, sent: &FormData, mistake: Option<Html>) -> PageResult {
     let place = |place| {
         Choice::radio("where", place, place)
             .required(true)
@@ -306,7 +306,7 @@ async fn assistant_screen(context: PageContext, name: String) -> PageResult {
         (header)
         @if let Some(why) = &agent.cut_off { (Notice::warning(say(why))) }
         (card(rows(open_asks)))
-        (even_sides(holdings, activity.render()))
+        (even_sides(holdings, activity.to_html()))
     })
 }
 
@@ -323,10 +323,10 @@ async fn render_holdings(
     context: &PageContext,
     agent: &AgentJson,
     week: &Week,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let holdings = Card::new("agent-holdings");
     if week.selectors.is_empty() {
-        return Ok(holdings.padded(footnote(week.holding_summary())).render());
+        return Ok(holdings.padded(footnote(week.holding_summary())).to_html());
     }
 
     let values = context
@@ -337,7 +337,7 @@ async fn render_holdings(
     Ok(holdings
         .part(rows(values.iter().map(|value| week.value_row(value))))
         .footer(html! { (footnote(week.holding_summary())) (take_back) })
-        .render())
+        .to_html())
 }
 
 async fn take_back(context: PageContext, name: String) -> PageResult {

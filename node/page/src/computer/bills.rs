@@ -20,7 +20,7 @@ use allod_api::{
 use allod_messages::{fields::split_path, statements::as_of};
 use axum::response::Response;
 use itertools::{Itertools, chain};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 pub use self::senders::{SuspectCompanies, load_reported_peers, render_questions_about};
 use self::{
@@ -160,7 +160,7 @@ fn render_view(
     view: View,
     mut totals: Vec<TableLine>,
     upcoming: &UpcomingJson,
-) -> Markup {
+) -> Html {
     // A new sender's unpaid bills are behind its question.
     let is_listed =
         |bill: &&Bill<'_>| View::of(bill.status) == view && bill.status != Status::NewSender;
@@ -182,11 +182,11 @@ fn render_view(
     } else if !listed.is_empty() {
         render_table(context, context.current_page(&listed), layout, totals)
     } else if view != View::Unpaid {
-        empty_state(Icon::Bill, "documents-nothing-here", Markup::default())
+        empty_state(Icon::Bill, "documents-nothing-here", Html::default())
     } else if bills.iter().any(Bill::is_uncounted) {
-        empty_state(Icon::Question, "documents-only-new", Markup::default())
+        empty_state(Icon::Question, "documents-only-new", Html::default())
     } else {
-        empty_state(Icon::Check, "documents-nothing-to-pay", Markup::default())
+        empty_state(Icon::Check, "documents-nothing-to-pay", Html::default())
     };
 
     Card::untitled()
@@ -197,7 +197,7 @@ fn render_view(
         ))
         .part(content)
         .footer(context.pager(listed.len()))
-        .render()
+        .to_html()
 }
 
 /// Sorts by status and due day. Possible scams keep their order, since a stranger chose their days.
@@ -250,7 +250,7 @@ async fn show_selection(context: &PageContext, query: &FormData) -> PageResult {
         header = header.line(quoted(words));
     }
     let content = if bills.is_empty() {
-        empty_state(Icon::Search, "documents-none-found", Markup::default())
+        empty_state(Icon::Search, "documents-none-found", Html::default())
     } else {
         let shown = context.current_page(&bills);
         render_table(context, shown, Layout::Archive, totals)
@@ -337,7 +337,7 @@ pub async fn instead_of_record(
 }
 
 /// Renders a table of at most `limit` of the documents that a search found.
-pub fn render_found(context: &PageContext, documents: &[DocumentJson], limit: usize) -> Markup {
+pub fn render_found(context: &PageContext, documents: &[DocumentJson], limit: usize) -> Html {
     let locale = locale();
     let mut bills = Bill::all(documents, &locale);
     sort_trusted_first(&mut bills);
@@ -347,12 +347,12 @@ pub fn render_found(context: &PageContext, documents: &[DocumentJson], limit: us
 
 /// Renders a card with the open and the newest documents of the company with this id, and with what
 /// the person owes it.
-pub async fn of_company(context: &PageContext, id: &str) -> Result<Markup, PageError> {
+pub async fn of_company(context: &PageContext, id: &str) -> Result<Html, PageError> {
     let documents = context
         .list_optional(ListDocuments::new().company(id))
         .await?;
     if documents.is_empty() {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
     let owed = context.call(ShowOwed::new().company(id)).await?;
 
@@ -374,5 +374,5 @@ pub async fn of_company(context: &PageContext, id: &str) -> Result<Markup, PageE
             "page-see-all",
         );
     }
-    Ok(card.render())
+    Ok(card.to_html())
 }

@@ -18,7 +18,7 @@ use allod_api::{
     CancelChoice, CloseQuoteRequest, ListQuoteRequests, QuoteRequestJson, ShowQuoteRequest,
 };
 use allod_messages::buying;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use self::parts::{quote_request_path, render_recipients, state_tag, still_listed_message};
 use crate::{
@@ -65,7 +65,7 @@ async fn show_list(context: PageContext) -> PageResult {
         .action(button_to("/buy/new", "quote-requests-page-new"))
         .menu(Menu::new("page-place-buy").link("/buy/sources", "quote-requests-page-sources"));
     let content = if quote_requests.is_empty() {
-        empty_state(Icon::Offer, "quote-requests-page-none", Markup::default())
+        empty_state(Icon::Offer, "quote-requests-page-none", Html::default())
     } else {
         Table::new("page-place-buy", "quote-requests-column-quote-request")
             .column("quote-requests-column-sent")
@@ -77,7 +77,7 @@ async fn show_list(context: PageContext) -> PageResult {
                     .iter()
                     .map(quote_request_line),
             )
-            .render()
+            .to_html()
     };
 
     context
@@ -96,7 +96,7 @@ fn quote_request_line(quote_request: &QuoteRequestJson) -> TableLine {
         &quote_request.text,
     ))
     .badge(icon_badge(Tone::Plain, Icon::Offer))
-    .line(buying::category(lang(), quote_request.category.as_str()).render())
+    .line(buying::category(lang(), quote_request.category.as_str()).to_html())
     .line(
         still_listed_message(quote_request)
             .map(say)

@@ -5,7 +5,7 @@ use allod_api::{CheckoutJson, ErrorId, RemoveCheckout, SetCheckout, ShowCheckout
 use allod_client::ClientError;
 use allod_filing::wordpress_plugin;
 use allod_messages::letter_format::attachment;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     computer::{app_address, tabs::for_a_company},
@@ -94,11 +94,11 @@ async fn show_screen(
         .filter(|error| !has_id(error, ErrorId::NoCheckout));
 
     let notice = match (refusal.or(obstacle), &shown) {
-        (Some(error), _) => explain(context.refusal_text(error)?, error).render(),
+        (Some(error), _) => explain(context.refusal_text(error)?, error).to_html(),
         (None, Ok(checkout)) if checkout.needs_upload && context.flash.is_none() => {
-            Notice::new(Icon::Upload, "page-checkout-upload-why").render()
+            Notice::new(Icon::Upload, "page-checkout-upload-why").to_html()
         }
-        (None, _) => Markup::default(),
+        (None, _) => Html::default(),
     };
     let draft = match &shown {
         Ok(checkout) if refusal.is_none() => Draft::from_checkout(checkout),
@@ -147,7 +147,7 @@ fn explain(reason: String, error: &ClientError) -> Notice {
     }
 }
 
-fn describe_duration(seconds: u64) -> Markup {
+fn describe_duration(seconds: u64) -> Html {
     say(msg!("page-code-days", count = seconds.div_ceil(DAY_S)))
 }
 
@@ -155,8 +155,8 @@ fn render_form(
     context: &PageContext,
     draft: &Draft<'_>,
     is_page_wrong: bool,
-    button: Markup,
-) -> Markup {
+    button: Html,
+) -> Html {
     let mut offered = Vec::from(OFFERED_DAYS.map(|days| days * DAY_S));
     if let Err(place) = offered.binary_search(&draft.lasts_s) {
         offered.insert(place, draft.lasts_s);
@@ -178,7 +178,7 @@ fn render_form(
     )
 }
 
-fn render_facts(checkout: &CheckoutJson) -> Markup {
+fn render_facts(checkout: &CheckoutJson) -> Html {
     let carriers = if checkout.carriers.is_empty() {
         link_to("/shop/recipients", "page-checkout-add-carrier")
     } else {
@@ -202,7 +202,7 @@ fn render_facts(checkout: &CheckoutJson) -> Markup {
     })
 }
 
-fn render_removal(context: &PageContext) -> Markup {
+fn render_removal(context: &PageContext) -> Html {
     context.folded_form(
         "page-checkout-remove",
         "/shop/checkout/remove",
@@ -211,12 +211,12 @@ fn render_removal(context: &PageContext) -> Markup {
     )
 }
 
-fn download_link(name: &str) -> Markup {
+fn download_link(name: &str) -> Html {
     html! { a.button.quiet href={ (HERE) "/files/" (name) } download { (name) } }
 }
 
 /// Renders the steps that publish the files, and the plugin that takes the place of the first two.
-fn render_steps(context: &PageContext, checkout: &CheckoutJson) -> Markup {
+fn render_steps(context: &PageContext, checkout: &CheckoutJson) -> Html {
     let (served, for_apache): (Vec<&SiteFileJson>, Vec<_>) =
         checkout.files.iter().partition(|file| file.url.is_some());
 

@@ -2,7 +2,7 @@
 
 use allod_api::{CheckJson, ListChecks, ListLostMailboxes};
 use allod_messages::{Facts, Message};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::daily_backups;
 use crate::framework::{
@@ -53,7 +53,7 @@ fn check_item(check: &CheckJson) -> Option<NewsItem> {
     };
 
     let line = locale().terminal_line(Message::new(&check.id, Facts::from_map(&check.facts)))?;
-    let item = NewsItem::new(rank, name, link, line.render())
+    let item = NewsItem::new(rank, name, link, line.to_html())
         .icon(Icon::Settings)
         .cause(&check.detail);
     // A company may decide to do without a second relay.
@@ -78,7 +78,7 @@ async fn lost_messages_screen(context: PageContext) -> PageResult {
         (back_link("/", "page-place-today"))
         (headline("relays-lost-title"))
         @if customers.is_empty() {
-            (card(empty_state(Icon::Check, "relays-lost-none", Markup::default())))
+            (card(empty_state(Icon::Check, "relays-lost-none", Html::default())))
         } @else {
             (Notice::warning("relays-lost-lead"))
             (card(table))

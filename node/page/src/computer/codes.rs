@@ -5,7 +5,7 @@ use allod_api::{
     RemoveCode, ReplaceCodes, ShowDomain, ShowStatus, Text, Url, Word,
 };
 use allod_messages::customers::{labels, purpose_name};
-use maud::{Markup, PreEscaped, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     computer::{
@@ -71,13 +71,13 @@ async fn show_codes(context: PageContext) -> PageResult {
         (tabs)
         (load_codes_notice(&context).await)
         @for code in &codes {
-            (sides(render_code_card(code), Card::untitled().padded(render_picture(code)).render()))
+            (sides(render_code_card(code), Card::untitled().padded(render_picture(code)).to_html()))
         }
         (footnote(html! { (say("page-code-lead")) " " (help_link(Topic::Customers)) }))
     })
 }
 
-fn render_code_card(code: &CodeJson) -> Markup {
+fn render_code_card(code: &CodeJson) -> Html {
     let title = say(msg!("page-code-made", day = locale().day(&code.made)));
     let actions = html! {
         div.actions {
@@ -97,10 +97,10 @@ fn render_code_card(code: &CodeJson) -> Markup {
             html! { p.code { (code.qr_text()) } },
         ))
         .footer(actions)
-        .render()
+        .to_html()
 }
 
-fn render_picture(code: &CodeJson) -> Markup {
+fn render_picture(code: &CodeJson) -> Html {
     html! { div.qr role="img" aria-label=(say_text("page-code-picture")) { (drawn(code.qr_text())) } }
 }
 
@@ -116,7 +116,7 @@ pub fn counter_card(code: &CodeJson) -> Card {
 }
 
 /// Renders from where the code works, as far as its addresses tell.
-fn render_reach_tag(code: &CodeJson) -> Markup {
+fn render_reach_tag(code: &CodeJson) -> Html {
     match code.reach.known() {
         _ if code.risk.is(CodeRisk::Down) => tag(Tone::Bad, "systems-webhook-failing"),
         _ if code.risk.is(CodeRisk::Unfiled) => tag(Tone::Doubt, "systems-webhook-failing"),
@@ -134,7 +134,7 @@ fn render_reach_tag(code: &CodeJson) -> Markup {
 }
 
 /// Renders what could keep customers from using the code, which matters before it is printed.
-fn render_problems(code: &CodeJson) -> Markup {
+fn render_problems(code: &CodeJson) -> Html {
     let line = |id: &'static str, is_broken: bool| html! { p.hint.late[is_broken] { (say(id)) } };
 
     // A code that no customer can use has that one problem.
@@ -167,7 +167,7 @@ fn render_problems(code: &CodeJson) -> Markup {
 }
 
 /// Renders what the code asks for, as facts for a card.
-fn render_request(code: &CodeJson) -> Markup {
+fn render_request(code: &CodeJson) -> Html {
     let Some(ask) = &code.ask else {
         return facts(fact("page-asking-is-needed", say("label-nothing")));
     };
@@ -191,7 +191,7 @@ async fn show_empty_form(context: PageContext) -> PageResult {
     show_form(&context, &FormData::default(), None).await
 }
 
-async fn show_form(context: &PageContext, sent: &FormData, mistake: Option<Markup>) -> PageResult {
+async fn show_form(context: &PageContext, sent: &FormData, mistake: Option<Html>) -> PageResult {
     let tabs = context.companies_tabs("/code").await?;
     let screen = context
         .screen(Tab::Customers, "page-code-another")
@@ -255,7 +255,7 @@ async fn show_sign(context: PageContext, id: String) -> PageResult {
             div.actions data-print=(say_text("page-code-print")) {}
         }
         div.cover.tall {
-            header { span.brand { (PreEscaped(LOGO)) span { "Allod" } } }
+            header { span.brand { (Html::from_already_escaped_const(LOGO)) span { "Allod" } } }
             div {
                 h1 { (say(sign_sentence_id(&code))) }
                 p.soft {

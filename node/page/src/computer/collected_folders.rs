@@ -7,7 +7,7 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_finance::coverage::name_pattern;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::folder_choice::{FolderChoice, chosen_folder, file_name};
 use crate::framework::{
@@ -46,9 +46,9 @@ pub fn routes() -> Routes {
 }
 
 /// Renders their card on the import screen. An employee can't use it, and gets none.
-pub async fn render_card(context: &PageContext) -> Result<Markup, PageError> {
+pub async fn render_card(context: &PageContext) -> Result<Html, PageError> {
     if context.employee.is_some() {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
 
     let folders = context.list_first_page(ListFolders::new()).await?;
@@ -57,7 +57,7 @@ pub async fn render_card(context: &PageContext) -> Result<Markup, PageError> {
         let add = secondary_button_to(ADD_PATH, "page-collect-add");
         return Ok(card
             .part(empty_state(Icon::Folder, "page-collect-empty", add))
-            .render());
+            .to_html());
     }
 
     let list = rows(folders.iter().map(|folder| {
@@ -66,7 +66,7 @@ pub async fn render_card(context: &PageContext) -> Result<Markup, PageError> {
             @for waiting in &folder.waiting { (render_waiting_file(context, waiting)) }
         }
     }));
-    Ok(card.link(ADD_PATH, "page-collect-add").part(list).render())
+    Ok(card.link(ADD_PATH, "page-collect-add").part(list).to_html())
 }
 
 fn render_folder(context: &PageContext, folder: &CollectedJson) -> Row {
@@ -101,7 +101,7 @@ fn render_waiting_file(context: &PageContext, waiting: &CollectWaitingJson) -> R
 }
 
 /// Says why a file was not imported.
-fn waiting_reason(waiting: &CollectWaitingJson) -> Markup {
+fn waiting_reason(waiting: &CollectWaitingJson) -> Html {
     let name = file_name(&waiting.file);
     let file = match &waiting.inside {
         Some(inside) if waiting.why.is_given_up() => format!("{name} ({inside})"),

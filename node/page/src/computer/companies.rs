@@ -15,7 +15,7 @@ mod unidentified_payees;
 mod yearly_payments;
 
 use allod_api::{CompanyJson, ListCompanies, RequestJson, RequestState, ShowCompany, Who};
-use maud::{Markup, Render};
+use maud::{Html, ToHtml};
 
 use crate::framework::{PageContext, PageError, Routes, company_path, parts::*};
 
@@ -70,13 +70,13 @@ pub async fn read(context: &PageContext, name: &str) -> Result<CompanyJson, Page
 }
 
 /// Renders a warning if another entry has the name of the peer with this id.
-pub async fn render_namesake_warning(context: &PageContext, id: &str) -> Result<Markup, PageError> {
+pub async fn render_namesake_warning(context: &PageContext, id: &str) -> Result<Html, PageError> {
     let company = load_payee(context, id).await?;
     if company.namesakes.is_empty() {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
     let text = msg!("page-same-namesake", name = &company.who.company);
-    Ok(Notice::new(Icon::Warning, text).render())
+    Ok(Notice::new(Icon::Warning, text).to_html())
 }
 
 /// Loads any payee, also one that is on no list.
@@ -111,12 +111,12 @@ fn sure_count(company: &CompanyJson) -> usize {
     company.holds.iter().filter(|hold| hold.sure).count()
 }
 
-fn company_link(company: &CompanyJson) -> Markup {
+fn company_link(company: &CompanyJson) -> Html {
     name_link(company_path(&company.who.handle), &company.who.company)
 }
 
 /// Renders how Allod knows a company, such as "58 emails and 61 payments".
-pub fn describe_sources(company: &CompanyJson) -> Markup {
+pub fn describe_sources(company: &CompanyJson) -> Html {
     join_full_list(
         company
             .counts()

@@ -9,10 +9,11 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_core::country;
+use allod_messages::HtmlExt;
 use allod_protocol::model::refusal::Code;
 use axum::extract::{DefaultBodyLimit, Request};
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     computer::{
@@ -133,10 +134,10 @@ async fn found_screen(context: PageContext) -> PageResult {
 }
 
 /// Renders a page of the companies that are only known from their mail, each with a box to untick.
-fn senders_form(context: &PageContext, senders: &[CompanyJson]) -> Markup {
+fn senders_form(context: &PageContext, senders: &[CompanyJson]) -> Html {
     let shown = context.current_page(senders);
     if shown.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
 
     let choices = html! {
@@ -195,8 +196,8 @@ async fn directory_screen(context: PageContext, query: FormData) -> PageResult {
     let directory = context.call(SearchDirectory::new().q(search)).await?;
     let numbered = (context.page_offset()..).zip(context.current_page(&directory.items));
     let mut results = rows(numbered.map(|(index, entry)| directory_row(&context, index, entry)));
-    if results.0.is_empty() && !search.trim().is_empty() {
-        results = empty_state(Icon::Search, "page-companies-no-match", Markup::default());
+    if results.is_empty() && !search.trim().is_empty() {
+        results = empty_state(Icon::Search, "page-companies-no-match", Html::default());
     }
 
     let mut downloads = load_downloads_card(&context).await?;
@@ -227,7 +228,7 @@ async fn directory_screen(context: PageContext, query: FormData) -> PageResult {
                 (card(results))
                 (context.pager(directory.items.len()))
             }
-            (context.form(with_search(&context, "/companies/search"), downloads.render()))
+            (context.form(with_search(&context, "/companies/search"), downloads.to_html()))
         })
 }
 
@@ -268,7 +269,7 @@ async fn load_downloads_card(context: &PageContext) -> Result<Card, PageError> {
             "label-download"
         };
         let button = html! { button.quiet name="from" value=(from) { (with_screen_reader_text(action, name)) } };
-        Row::new(name.render()).line(line).action(button)
+        Row::new(name.to_html()).line(line).action(button)
     };
     let mut sources = vec![source_row(
         0,
@@ -379,7 +380,7 @@ fn add_form(context: &PageContext, sent: &FormData, wrong_field: &str) -> PageRe
     };
 
     context.sheet(&title).show(html! {
-        (headline(title.render()))
+        (headline(title.to_html()))
         (context.form("/companies/add", fields))
     })
 }

@@ -12,7 +12,7 @@ use allod_finance::{
     sums::{INCOME, REFUNDS},
 };
 use allod_messages::{Message, corrections::category_name};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::framework::{
     NewsContext, NewsItem, PageContext, PageError, Rank, bdi, labelled_control, parts::*,
@@ -53,24 +53,24 @@ impl Forms for NewsContext {
 }
 
 /// Renders an `option` for each category that a person can choose, the topics by their names.
-pub fn category_options() -> Markup {
+pub fn category_options() -> Html {
     topic_options(&[TRANSFERS, OTHER, OWN])
 }
 
 /// Renders an `option` for each topic, and then one for each of `others`.
-fn topic_options(others: &[&'static str]) -> Markup {
+fn topic_options(others: &[&'static str]) -> Html {
     let mut topics = ALL;
     topics.sort_by_cached_key(|category| key(&category_name(&locale(), category)));
     html! { @for category in topics.iter().chain(others) { (category_option(category)) } }
 }
 
-fn category_option(category: &str) -> Markup {
+fn category_option(category: &str) -> Html {
     html! { option value=(category) { (category_name(&locale(), category)) } }
 }
 
 /// Renders the field for the category of a debit. It begins with the present one, so that saving a
 /// guess as it is confirms it.
-pub fn category_field(category: &str, is_guessed: bool) -> Markup {
+pub fn category_field(category: &str, is_guessed: bool) -> Html {
     let is_topic = category == OWN || ALL.contains(&category);
     let label = html! {
         (say("corrections-category"))
@@ -100,7 +100,7 @@ pub fn credit_name(category: &str) -> String {
 
 /// Renders the field that says what a credit is: income, the user's own money, or a refund of some
 /// category.
-pub fn credit_field(category: &str) -> Markup {
+pub fn credit_field(category: &str) -> Html {
     let can_be_chosen = category == INCOME || ALL.contains(&category);
     labelled_control(
         "category",
@@ -117,7 +117,7 @@ pub fn credit_field(category: &str) -> Markup {
 }
 
 /// Renders "Not a contract" as an item of a menu. The price tells two contracts of one payee apart.
-pub fn not_a_contract_button(forms: &impl Forms, contract: &ContractJson) -> Markup {
+pub fn not_a_contract_button(forms: &impl Forms, contract: &ContractJson) -> Html {
     let text = with_screen_reader_text("corrections-no-contract", bdi(&contract.group));
     html! {
         form method="post" action=(forms.action("/correct")) {
@@ -130,10 +130,10 @@ pub fn not_a_contract_button(forms: &impl Forms, contract: &ContractJson) -> Mar
 }
 
 /// Renders a card that leads to the largest payees without a category, if there are any.
-pub async fn unknown_payees(context: &PageContext) -> Result<Markup, PageError> {
+pub async fn unknown_payees(context: &PageContext) -> Result<Html, PageError> {
     let unknown = context.call(ListUnknownPayees::new()).await?;
     if unknown.items.is_empty() {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
 
     let link = Url::new(UNKNOWN_PATH).with_param("back", &context.here());

@@ -15,7 +15,7 @@ use allod_api::{
 use allod_client::{ClientError, JsonRequest};
 use allod_messages::customers::describe_deed;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use self::serving::{Serving, client_of_shard};
 use crate::{
@@ -206,7 +206,7 @@ async fn call_on_its_shard<R: JsonRequest>(
 }
 
 /// Renders the footer of "To do", about the requests, asks and doubts that have no row.
-fn render_unlisted(customers: &CustomerNewsJson) -> Markup {
+fn render_unlisted(customers: &CustomerNewsJson) -> Html {
     html! {
         @if customers.requests > customers.due.len() && !customers.partial {
             (link_to("/requests", msg!("customers-requests-all", count = customers.requests)))
@@ -215,12 +215,12 @@ fn render_unlisted(customers: &CustomerNewsJson) -> Markup {
     }
 }
 
-fn render_first_steps(context: &PageContext) -> Markup {
+fn render_first_steps(context: &PageContext) -> Html {
     let ways = html! {
         (way("/code", "customers-way-code", "customers-way-code-how"))
         @if context.is_owner() { (way("/import", "customers-way-list", "customers-way-list-how")) }
     };
     first_steps_card(ways)
         .footer(footnote("customers-welcome-lead"))
-        .render()
+        .to_html()
 }

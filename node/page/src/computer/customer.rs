@@ -27,7 +27,7 @@ use allod_messages::{
 use allod_protocol::step::command::{Mode, NodeKind, PeerState, Via};
 use axum::response::Response;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use self::label::Label;
 
@@ -95,7 +95,7 @@ impl Step {
 
     /// Renders the decision between changing the form and sending it to `count` customers. `line`
     /// says what sending means.
-    fn render_decision(line: &'static str, count: usize) -> Markup {
+    fn render_decision(line: &'static str, count: usize) -> Html {
         let change = value_button("step", "change", "label-edit");
         if count == 0 {
             return html! { div.actions { (change) } };
@@ -119,13 +119,13 @@ fn subpath(peer: &PeerJson, screen: &str) -> String {
     format!("{}/{screen}", customer_path(&peer.id))
 }
 
-fn back_to_customer(peer: &PeerJson) -> Markup {
+fn back_to_customer(peer: &PeerJson) -> Html {
     back_link(customer_path(&peer.id), bdi(&petname_text(peer)))
 }
 
 /// Renders who this is: their number and their account, and until the company has linked a number,
 /// whether they chose their own name. Every screen with a decision about a customer shows it.
-fn render_identity(peer: &PeerJson) -> Markup {
+fn render_identity(peer: &PeerJson) -> Html {
     html! {
         @if let Some(number) = &peer.customer { (msg!("customers-number", number)) " " }
         @if let Some(account) = &peer.account { (msg!("page-serve-account", account)) " " }
@@ -133,12 +133,12 @@ fn render_identity(peer: &PeerJson) -> Markup {
     }
 }
 
-fn render_purpose(purpose: &str) -> Markup {
+fn render_purpose(purpose: &str) -> Html {
     bdi(&purpose_name(&locale(), purpose))
 }
 
 /// Renders lent values in large type, to be read or copied.
-fn render_lent_values(details: &[FieldGroup], text_of: impl Fn(&str) -> String) -> Markup {
+fn render_lent_values(details: &[FieldGroup], text_of: impl Fn(&str) -> String) -> Html {
     rows(details.iter().map(|detail| {
         let value = html! { span.value { (marked_value(&text_of(&detail.value))) } };
         Row::labelled(bdi(&detail.label), value)
@@ -202,7 +202,7 @@ async fn show_customer(context: PageContext, id: String) -> PageResult {
         })
 }
 
-fn render_header(context: &PageContext, peer: &PeerJson, names: &CustomerNames) -> Markup {
+fn render_header(context: &PageContext, peer: &PeerJson, names: &CustomerNames) -> Html {
     let mut header = PageHeader::new(names.render(peer))
         .badge(names.badge(peer))
         .line(render_identity(peer))
@@ -234,11 +234,11 @@ fn render_header(context: &PageContext, peer: &PeerJson, names: &CustomerNames) 
         menu = menu.link(subpath(peer, "end"), "page-end-link");
     }
 
-    header.menu(menu).render()
+    header.menu(menu).to_html()
 }
 
 /// Renders all that is unusual about the relationship as one notice.
-fn render_notice(context: &PageContext, peer: &PeerJson) -> Markup {
+fn render_notice(context: &PageContext, peer: &PeerJson) -> Html {
     let notices = [
         doubt_notice(context, peer, Place::OwnPage),
         state_notice(context, peer),
@@ -263,9 +263,9 @@ fn state_notice(context: &PageContext, peer: &PeerJson) -> Option<Notice> {
 fn render_connection(
     context: &PageContext,
     peer: &PeerJson,
-    age_check: Markup,
+    age_check: Html,
     sharing_number: u64,
-) -> Markup {
+) -> Html {
     let last_heard = locale().when(&peer.last_seen.unwrap_or(peer.since));
     let known = html! {
         @if let Some(number) = peer.number { (fact("counter-number", short_number(&locale(), number))) }
@@ -284,5 +284,5 @@ fn render_connection(
         .padded(remarks)
         .part(age::render_form(context, peer))
         .part(labels::render_rename(context, peer))
-        .render()
+        .to_html()
 }

@@ -6,7 +6,7 @@ use allod_api::{
 use allod_messages::fields;
 use allod_protocol::operations::customer_list::NUMBER_FIELD;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     domain::identity,
@@ -52,11 +52,7 @@ fn state_row(context: &PageContext, record: &str, title: &str, link: &RecordLink
 }
 
 /// Renders the card of a company's record that says whom it is linked to, and changes that.
-pub async fn section(
-    context: &PageContext,
-    record: &str,
-    title: &str,
-) -> Result<Markup, PageError> {
+pub async fn section(context: &PageContext, record: &str, title: &str) -> Result<Html, PageError> {
     let link = context.call(ShowRecordLink::new(record)).await?;
     let mut card = Card::untitled()
         .id("link")
@@ -66,15 +62,15 @@ pub async fn section(
         link.state.known(),
         Some(RecordLinkState::Linked | RecordLinkState::Everybody)
     ) {
-        return Ok(card.part(render_unlink_form(context, record)).render());
+        return Ok(card.part(render_unlink_form(context, record)).to_html());
     }
     if link.state == RecordLinkState::Unlinked && fields::split_path(record).0 == "contact" {
         card = card.part(render_number_form(context, record));
     }
-    Ok(card.part(render_customer_search(record)).render())
+    Ok(card.part(render_customer_search(record)).to_html())
 }
 
-fn render_unlink_form(context: &PageContext, record: &str) -> Markup {
+fn render_unlink_form(context: &PageContext, record: &str) -> Html {
     context.folded_form(
         "customer-list-unlink",
         "/customer-list/unlink",
@@ -86,7 +82,7 @@ fn render_unlink_form(context: &PageContext, record: &str) -> Markup {
     )
 }
 
-fn render_number_form(context: &PageContext, record: &str) -> Markup {
+fn render_number_form(context: &PageContext, record: &str) -> Html {
     context.folded_form(
         "customer-record-number",
         "/set",
@@ -99,7 +95,7 @@ fn render_number_form(context: &PageContext, record: &str) -> Markup {
     )
 }
 
-fn render_customer_search(record: &str) -> Markup {
+fn render_customer_search(record: &str) -> Html {
     fold(
         "customer-list-choose",
         html! {

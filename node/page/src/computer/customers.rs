@@ -17,7 +17,7 @@ use allod_messages::{
 use allod_protocol::step::command::PeerState;
 use allod_text::address::Address;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use self::news::{deeds, still_reading, why_to_delete};
 use crate::{
@@ -97,9 +97,9 @@ fn render_count(
     table: &CustomerTableJson,
     search: Option<&str>,
     purpose: Option<&str>,
-) -> Markup {
+) -> Html {
     if table.partial {
-        return Markup::default();
+        return Html::default();
     }
 
     let count = table.found;
@@ -128,7 +128,7 @@ fn list_card(
         } else {
             "customers-name-a-purpose"
         };
-        card = card.part(empty_state(Icon::Search, advice, Markup::default()));
+        card = card.part(empty_state(Icon::Search, advice, Html::default()));
     }
 
     card.footer(html! {
@@ -140,9 +140,9 @@ fn list_card(
 }
 
 /// Renders the form that shows what is lent for a purpose. It keeps the words of the search.
-fn render_purpose_form(purposes: &[String], search: Option<&str>, chosen: Option<&str>) -> Markup {
+fn render_purpose_form(purposes: &[String], search: Option<&str>, chosen: Option<&str>) -> Html {
     if purposes.is_empty() && chosen.is_none() {
-        return Markup::default();
+        return Html::default();
     }
 
     let purposes = purposes.iter().map(String::as_str).chain(chosen).unique();
@@ -152,7 +152,7 @@ fn render_purpose_form(purposes: &[String], search: Option<&str>, chosen: Option
             div.inline {
                 (Select::new("purpose", "customers-purpose")
                     .option("", "page-asking-purpose-choose")
-                    .options(purposes.map(|purpose| (purpose, purpose_name(&locale(), purpose).render())))
+                    .options(purposes.map(|purpose| (purpose, purpose_name(&locale(), purpose).to_html())))
                     .selected(chosen.unwrap_or_default()))
                 (secondary_button("label-show"))
                 (footnote("customers-counted"))
@@ -162,7 +162,7 @@ fn render_purpose_form(purposes: &[String], search: Option<&str>, chosen: Option
 }
 
 /// Renders the table. It has a column for the company's own records only if it has any.
-fn render_table(customers: &[ListedCustomerJson], names: &CustomerNames) -> Markup {
+fn render_table(customers: &[ListedCustomerJson], names: &CustomerNames) -> Html {
     let has_records = customers.iter().any(|customer| customer.contact.is_some());
     let lines = customers.iter().map(|customer| {
         let mut line = named_line(customer, names);
@@ -183,7 +183,7 @@ fn render_table(customers: &[ListedCustomerJson], names: &CustomerNames) -> Mark
         .column("customers-column-lends")
         .column("customers-column-last")
         .lines(lines)
-        .render()
+        .to_html()
 }
 
 /// Begins a customer's line with a link to their screen. The name in the company's own record comes
@@ -214,7 +214,7 @@ fn named_line(customer: &ListedCustomerJson, names: &CustomerNames) -> TableLine
 }
 
 /// Renders a customer's loans, or why there are none.
-fn render_lent(customer: &ListedCustomerJson) -> Markup {
+fn render_lent(customer: &ListedCustomerJson) -> Html {
     html! {
         @if customer.since.is_none() {
             (tag(Tone::Plain, "customers-unconnected"))
@@ -236,7 +236,7 @@ fn render_lent(customer: &ListedCustomerJson) -> Markup {
     }
 }
 
-fn render_last_deed(customer: &ListedCustomerJson) -> Markup {
+fn render_last_deed(customer: &ListedCustomerJson) -> Html {
     html! {
         @if let Some(last) = &customer.last {
             p.sentence.small { (describe_deed(&locale(), last)) }
@@ -246,13 +246,13 @@ fn render_last_deed(customer: &ListedCustomerJson) -> Markup {
 }
 
 /// How to reach a customer, by the company's own record.
-fn render_own_values(fields: &serde_json::Value) -> Markup {
+fn render_own_values(fields: &serde_json::Value) -> Html {
     let mut lines = Address::from_fn(|name| text_in(fields, name)).lines(lang());
     lines.extend(["email", "phone"].map(|name| text_in(fields, name)));
     html! { @for line in lines.iter().filter(|line| !line.is_empty()) { p.small { (bdi(&fields::shortened(line))) } } }
 }
 
-fn render_loan(loan: &ListedLoanJson) -> Markup {
+fn render_loan(loan: &ListedLoanJson) -> Html {
     let written = loan.values.iter().map(|one| {
         (
             &one.selector,
@@ -306,7 +306,7 @@ fn render_download_form(
     table: &CustomerTableJson,
     search: Option<&str>,
     purpose: Option<&str>,
-) -> Markup {
+) -> Html {
     let count = table.found - table.unconnected;
     html! {
         details.fold {
@@ -355,7 +355,7 @@ async fn show_downloads(context: PageContext) -> PageResult {
         (headline("label-downloads"))
         (tabs)
         @if downloads.is_empty() {
-            (card(empty_state(Icon::Bill, context.count_title(0, "downloads-lead"), Markup::default())))
+            (card(empty_state(Icon::Bill, context.count_title(0, "downloads-lead"), Html::default())))
         } @else {
             (Card::untitled().part(table).footer(context.pager(downloads.len())))
         }
@@ -408,6 +408,6 @@ async fn show_activity(context: PageContext) -> PageResult {
 }
 
 /// A customer's name as a link to their screen.
-pub fn link(who: &CustomerNameJson) -> Markup {
+pub fn link(who: &CustomerNameJson) -> Html {
     link_to(customer_path(&who.person), name(&locale(), who))
 }

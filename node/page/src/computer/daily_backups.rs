@@ -9,7 +9,7 @@ use allod_client::ClientError;
 use allod_messages::Message;
 use allod_protocol::model::time::Timestamp;
 use allod_text::time_text;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::folder_choice::{FolderChoice, chosen_folder};
 use crate::framework::{
@@ -41,7 +41,7 @@ fn ended_by_restore(backups: &BackupsJson) -> Option<Message> {
 }
 
 /// Renders their row in Settings.
-pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
+pub fn setting(context: &PageContext, backups: &BackupsJson) -> Html {
     let title = || say("backups-page-title");
     let row = Row::new(title());
     let row = match (folder_problem(backups), &backups.folder) {
@@ -55,7 +55,7 @@ pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
         }
     };
     if context.employee.is_some() {
-        return row.render();
+        return row.to_html();
     }
 
     let mut menu = Menu::new(title());
@@ -64,15 +64,15 @@ pub fn setting(context: &PageContext, backups: &BackupsJson) -> Markup {
     }
     row.action(row_link(FOLDER_PATH, "backups-page-choose", title()))
         .menu(menu)
-        .render()
+        .to_html()
 }
 
 /// Renders the choice of the backups' folder, for the screen at `path`.
 pub async fn render_folder_choice(
     context: &PageContext,
     path: &'static str,
-    leave: Markup,
-) -> Result<Markup, PageError> {
+    leave: Html,
+) -> Result<Html, PageError> {
     let backups = context.call(ShowBackups::new()).await?;
     let days = backups.keep.unwrap_or(BACKUP_KEEP_DAYS);
     let line = html! {
@@ -135,34 +135,34 @@ async fn stop(context: PageContext) -> PageResult {
 
 /// Renders Today's notice that there is no recent backup. A company's database has backups of its
 /// own, and a demo needs none.
-pub async fn reminder(context: &PageContext) -> Markup {
+pub async fn reminder(context: &PageContext) -> Html {
     let host = context.page.host();
     if host.is_demo() || host.is_shard() {
-        return Markup::default();
+        return Html::default();
     }
     let Ok(backups) = context.try_call(ShowBackups::new()).await else {
-        return Markup::default();
+        return Html::default();
     };
     if backups.relay.as_ref().is_some_and(|kept| kept.is_healthy()) {
-        return Markup::default();
+        return Html::default();
     }
 
     match timestamp_of(&backups.last) {
-        None => reminder_notice(say("backups-today-none")).render(),
+        None => reminder_notice(say("backups-today-none")).to_html(),
         Some(day) if is_older(day, BACKUP_RECENT_DAYS) => {
-            reminder_notice(say(msg!("backups-today-old", day))).render()
+            reminder_notice(say(msg!("backups-today-old", day))).to_html()
         }
-        Some(_) => Markup::default(),
+        Some(_) => Html::default(),
     }
 }
 
 /// Returns a notice that leads to the backups in Settings.
-pub fn reminder_notice(text: Markup) -> Notice {
+pub fn reminder_notice(text: Html) -> Notice {
     Notice::new(Icon::Lock, text).link(IN_SETTINGS, "label-back-up")
 }
 
 /// Says until when the daily backups may hold what is removed now.
-pub async fn holding(context: &PageContext) -> Option<Markup> {
+pub async fn holding(context: &PageContext) -> Option<Html> {
     let backups = context.try_call(ShowBackups::new()).await.ok()?;
     let day = timestamp_of(&backups.holds_until)?;
     Some(paragraph(msg!("backups-hold", day)))

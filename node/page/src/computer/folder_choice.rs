@@ -12,7 +12,7 @@ use std::{
 use allod_api::Url;
 use allod_platform::{disk::is_same_disk, file::canonical, shell::resolve_typed_path};
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 use tokio::task::spawn_blocking;
 
 use crate::framework::{FormData, PageContext, bdi, parts::*};
@@ -31,10 +31,10 @@ pub struct FolderChoice {
     /// The folders within the user's own that suit this purpose, each with the id of its name.
     pub places: &'static [(&'static str, &'static str)],
     /// The line above the button.
-    pub line: Markup,
+    pub line: Html,
     pub button: &'static str,
     /// The button that leaves without a folder.
-    pub leave: Markup,
+    pub leave: Html,
 }
 
 /// A folder in a list.
@@ -52,7 +52,7 @@ enum EntryKind {
 
 impl FolderChoice {
     /// Renders the folders that the request asks for, and the buttons.
-    pub async fn render(self, context: &PageContext) -> Markup {
+    pub async fn render(self, context: &PageContext) -> Html {
         let wanted = PathBuf::from(context.query.untrimmed("in"));
         let places = self.places;
         let (folder, entries) = spawn_blocking(move || list_folders(&wanted, places))

@@ -21,7 +21,7 @@ use axum::{
     extract::{DefaultBodyLimit, Request},
 };
 use http_body_util::{BodyExt, Full};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     computer::{bills::paper_bill, collected_folders, mail_accounts},
@@ -149,7 +149,7 @@ async fn show_import(context: PageContext) -> PageResult {
     let mut files = Card::new("column-files")
         .link(Topic::Imports.path(), "page-help")
         .part(render_file_form(&context));
-    let mut mail_accounts = Markup::default();
+    let mut mail_accounts = Html::default();
     if context.is_company() {
         files = files.padded(footnote("page-import-customers"));
     } else {
@@ -175,7 +175,7 @@ async fn show_import(context: PageContext) -> PageResult {
 
 fn render_past_import(import: &ImportJson) -> Row {
     let files = file_names(import);
-    let row = Row::new(bdi(&files)).line(locale().when(&import.at).render());
+    let row = Row::new(bdi(&files)).line(locale().when(&import.at).to_html());
     if import.undone.is_some() {
         return row.tag(Tone::Plain, "page-undone");
     }
@@ -196,7 +196,7 @@ async fn show_guide(context: PageContext, export: String) -> PageResult {
     let steps = steps.lines().zip(1_u8..).map(|(line, number)| {
         let (step, more) = line.split_once(". ").unwrap_or((line, ""));
         let badge = html! { span.badge { (number) } };
-        Row::new(step.render()).badge(badge).line(more.render())
+        Row::new(step.to_html()).badge(badge).line(more.to_html())
     });
     context.sheet(title).show(html! {
         (back_link("/import", "label-import"))
@@ -207,8 +207,8 @@ async fn show_guide(context: PageContext, export: String) -> PageResult {
     })
 }
 
-fn render_file_form(context: &PageContext) -> Markup {
-    let kinds = KINDS.map(|kind| (kind, fields::kind_label(&locale(), kind).render()));
+fn render_file_form(context: &PageContext) -> Html {
+    let kinds = KINDS.map(|kind| (kind, fields::kind_label(&locale(), kind).to_html()));
     let kind = Select::new("kind", "table-ask-kind")
         .option("", "page-import-kind-self")
         .options(kinds);

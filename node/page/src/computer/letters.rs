@@ -20,7 +20,7 @@ use axum::{
     extract::{DefaultBodyLimit, Multipart, Path},
     routing,
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 
 pub use self::request_screen::{render_follow_ups, request_screen};
 use crate::framework::{
@@ -97,7 +97,7 @@ fn letter_path(view: &LetterJson, place: usize) -> String {
 }
 
 /// Renders the link to a file that came with an answer.
-fn render_file_link(id: &str, name: &str) -> Markup {
+fn render_file_link(id: &str, name: &str) -> Html {
     link_to(
         Url::new("/requests/file").segment(id),
         with_screen_reader_text("label-download", bdi(name)),
@@ -105,7 +105,7 @@ fn render_file_link(id: &str, name: &str) -> Markup {
 }
 
 /// Renders the field `file`, which takes several files.
-fn render_file_field(label: impl Phrase) -> Markup {
+fn render_file_field(label: impl Phrase) -> Html {
     let input = html! { input type="file" id="file" name="file" multiple; };
     labelled_control("file", &label.markup(), input)
 }
@@ -173,7 +173,7 @@ async fn download_kept_file(context: PageContext, id: String) -> PageResult {
 }
 
 /// The link back from a request. A letter about a move belongs to its checklist.
-fn render_back_link(view: &LetterJson) -> Markup {
+fn render_back_link(view: &LetterJson) -> Html {
     if view.proceeding.moving.is_some() {
         back_link("/move", "moving-title")
     } else {

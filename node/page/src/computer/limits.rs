@@ -2,7 +2,7 @@
 
 use allod_api::{LimitJson, ListLimits};
 use allod_client::ClientError;
-use maud::Render;
+use maud::ToHtml;
 
 use crate::framework::{NewsContext, NewsItem, Rank, parts::*};
 
@@ -19,7 +19,7 @@ fn limit_item(limit: &LimitJson) -> NewsItem {
         Rank::Waits,
         "limits-title",
         "/settings/check",
-        line.render(),
+        line.to_html(),
     )
     .icon(Icon::Warning)
     .cause(format!("{} {:?}", limit.message_id(), limit.name))

@@ -14,7 +14,7 @@ use allod_mail::{Server, Service};
 use allod_protocol::model::refusal::Code;
 use axum::response::Response;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::framework::{
     Field, FormData, NewsContext, NewsItem, PageContext, PageError, PageResult, Rank, Routes, Tab,
@@ -35,7 +35,7 @@ pub fn routes() -> Routes {
 }
 
 /// Renders the card of the import screen that leads to the mail accounts.
-pub async fn section(context: &PageContext) -> Result<Markup, PageError> {
+pub async fn section(context: &PageContext) -> Result<Html, PageError> {
     let mail_accounts = context.list_first_page(ListMailAccounts::new()).await?;
     let (line, action) = if mail_accounts.is_empty() {
         (say("page-mail-account-lead"), "label-connect")
@@ -61,7 +61,7 @@ async fn mail_accounts_screen(context: PageContext, query: FormData) -> PageResu
 async fn render_mail_accounts(
     context: &PageContext,
     typed: &str,
-    mistake: Option<Markup>,
+    mistake: Option<Html>,
 ) -> PageResult {
     let mail_accounts = context.list_first_page(ListMailAccounts::new()).await?;
     let address = Field {
@@ -89,7 +89,7 @@ async fn render_mail_accounts(
 
 fn mail_account_row(context: &PageContext, mail_account: &MailAccountJson) -> Row {
     let address = &mail_account.mail_account;
-    let form = |action, button: Markup| {
+    let form = |action, button: Html| {
         context.post_form(
             action,
             html! { (hidden_field("mail_account", address)) (button) },
@@ -127,11 +127,11 @@ fn mail_account_row(context: &PageContext, mail_account: &MailAccountJson) -> Ro
 }
 
 /// Says why the node refused, and what can be done about it on the page.
-fn render_refusal(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
+fn render_refusal(context: &PageContext, error: &ClientError) -> Result<Html, PageError> {
     let why = context.refusal_text(error)?;
     let has_code = |code: Code| matches!(error, ClientError::Rejected(error) if error.code == code);
 
-    let mut notice = Notice::warning(why.render());
+    let mut notice = Notice::warning(why.to_html());
     if has_code(Code::LoginRefused) {
         notice = notice.title("page-mail-account-mistyped");
     } else if has_code(Code::NeedsOauth) {
@@ -175,7 +175,7 @@ fn password_screen(
     context: &PageContext,
     servers: &MailServersJson,
     ca: &str,
-    mistake: Option<Markup>,
+    mistake: Option<Html>,
 ) -> Response {
     let smtp = servers.smtp.as_text();
     let named = [

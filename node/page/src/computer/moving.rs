@@ -14,7 +14,7 @@ use allod_messages::{
 };
 use allod_text::address::Address;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     computer::suggestions::source_link,
@@ -78,7 +78,7 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
 }
 
 /// What stands below the person's own details, where the address can also be edited by hand.
-pub async fn below_details(context: &PageContext) -> Result<Markup, PageError> {
+pub async fn below_details(context: &PageContext) -> Result<Html, PageError> {
     let view = context.call(ShowMove::new().brief(true)).await?;
     let mut row = Row::new("moving-title").badge(icon_badge(Tone::Plain, Icon::Truck));
     if view.stage.is_pending() {
@@ -189,7 +189,7 @@ async fn show_move(context: &PageContext, sent: &FormData) -> PageResult {
         );
         html! {
             (Notice::new(Icon::Clock, moving::status(&view)))
-            (even_sides(addresses.render(), html! { (followers) (card(confirmation)) }))
+            (even_sides(addresses.to_html(), html! { (followers) (card(confirmation)) }))
         }
     } else {
         let checklist = render_checklist(context, &view, sent);
@@ -202,7 +202,7 @@ async fn show_move(context: &PageContext, sent: &FormData) -> PageResult {
     })
 }
 
-fn render_addresses(view: &MoveJson) -> Markup {
+fn render_addresses(view: &MoveJson) -> Html {
     let current = Address::from_fields(&view.current);
     let pending = Address::from_fields(&view.pending);
     facts(html! {
@@ -217,7 +217,7 @@ fn has_address(sent: &FormData) -> bool {
 }
 
 /// The fields for the new address and the day. `sent` is a form that was refused.
-fn render_fields(view: &MoveJson, sent: &FormData) -> Markup {
+fn render_fields(view: &MoveJson, sent: &FormData) -> Html {
     let (form, day) = if has_address(sent) {
         let form = AddressForm::from_form(sent).with_mistake();
         (form, sent.value("on").to_owned())
@@ -240,7 +240,7 @@ fn render_fields(view: &MoveJson, sent: &FormData) -> Markup {
 }
 
 /// Renders the folded forms that change and cancel a pending move, or plan the next one.
-fn render_change_folds(context: &PageContext, view: &MoveJson, sent: &FormData) -> Markup {
+fn render_change_folds(context: &PageContext, view: &MoveJson, sent: &FormData) -> Html {
     let is_pending = view.stage.is_pending();
     let told = view.in_state(&[State::Sent, State::Told, State::Outdated]);
     let consequences = html! {
@@ -323,7 +323,7 @@ fn follower_row(peer: &PeerJson) -> Row {
     row.line(msg!("page-moved-away", since = since.unwrap_or_default()))
 }
 
-fn render_checklist(context: &PageContext, view: &MoveJson, sent: &FormData) -> Markup {
+fn render_checklist(context: &PageContext, view: &MoveJson, sent: &FormData) -> Html {
     // Further lines move up as these are dealt with.
     let table = |tasks: &[&MoveTaskJson]| {
         let shown = tasks.iter().take(LINES_PER_PAGE);
@@ -339,11 +339,11 @@ fn render_checklist(context: &PageContext, view: &MoveJson, sent: &FormData) -> 
         section = section.part(empty_state(
             Icon::Check,
             moving::status(view),
-            Markup::default(),
+            Html::default(),
         ));
     }
     if view.stage == MoveStage::Cancelled {
-        return section.render();
+        return section.to_html();
     }
 
     section = section
@@ -356,22 +356,22 @@ fn render_checklist(context: &PageContext, view: &MoveJson, sent: &FormData) -> 
         let content = table(&[]).lines(lines);
         section = section.part(fold(msg!("moving-done", count = done.len()), content));
     }
-    section.render()
+    section.to_html()
 }
 
 /// Renders what these need to be told: each public body by itself, and companies by their group.
-fn render_needs_fold(tasks: &[&MoveTaskJson]) -> Markup {
+fn render_needs_fold(tasks: &[&MoveTaskJson]) -> Html {
     let texts = tasks.iter().map(|task| match &task.needs {
         Some(needs) => [task.company.clone(), needs.clone()],
         None => moving::role_texts(task.role, lang()),
     });
     let groups = texts
         .unique()
-        .map(|[name, needs]| Row::new(bdi(&name)).line(needs.render()));
+        .map(|[name, needs]| Row::new(bdi(&name)).line(needs.to_html()));
     html! { @if !tasks.is_empty() { (fold("moving-needs", rows(groups))) } }
 }
 
-fn render_add_fold(context: &PageContext, sent: &FormData) -> Markup {
+fn render_add_fold(context: &PageContext, sent: &FormData) -> Html {
     let fields = html! {
         (hidden_field("do", "add"))
         (Field::text("company", "letter-company", sent.value("company")))
@@ -413,7 +413,7 @@ fn task_line(context: &PageContext, view: &MoveJson, task: &MoveTaskJson) -> Tab
 }
 
 /// The line below a task's name: what is special about it, or else its group if that is sure.
-fn describe_task(view: &MoveJson, task: &MoveTaskJson) -> Markup {
+fn describe_task(view: &MoveJson, task: &MoveTaskJson) -> Html {
     if view.stage != MoveStage::Cancelled && task.state.is_open() && task.switched {
         return say("moving-switched");
     }
@@ -430,18 +430,18 @@ fn describe_task(view: &MoveJson, task: &MoveTaskJson) -> Markup {
             say(moving::supply_advice_id(task))
         }
         _ if task.role == MoveRole::Other || task.role_guessed || task.who.is_none() => {
-            Markup::default()
+            Html::default()
         }
         _ => {
             let [group, _] = moving::role_texts(task.role, lang());
-            group.render()
+            group.to_html()
         }
     }
 }
 
 /// What a letter would take from the company's bills. A bill that gives both values is
 /// linked once.
-fn describe_suggestions(suggested: &SuggestionsJson) -> Markup {
+fn describe_suggestions(suggested: &SuggestionsJson) -> Html {
     let number = suggested.number.as_ref();
     let recipient = suggested.recipient();
     let is_one_bill = number.map(|it| &it.document) == recipient.map(|it| &it.document);
@@ -460,7 +460,7 @@ fn describe_suggestions(suggested: &SuggestionsJson) -> Markup {
     html! { @for (index, part) in parts.iter().enumerate() { @if index > 0 { " · " } (part) } }
 }
 
-fn render_state(state: State) -> Markup {
+fn render_state(state: State) -> Html {
     match state {
         State::Sent | State::Told | State::Follows => tag(Tone::Good, "moving-state-told"),
         State::Skipped => tag(Tone::Plain, "moving-skip"),
@@ -480,7 +480,7 @@ fn add_actions(
     task: &MoveTaskJson,
     name: &str,
 ) -> TableLine {
-    let tick_form = |tick: &str, button: Markup| {
+    let tick_form = |tick: &str, button: Html| {
         context.post_form(
             PATH,
             html! { (hidden_field("who", &task.id)) (hidden_field("tick", tick)) (button) },
@@ -497,7 +497,7 @@ fn add_actions(
             row_link(link, text, bdi(name))
         }
         None if can_tick => tick_form("told", row_button("moving-told", bdi(name))),
-        None if task.state == State::Sent => Markup::default(),
+        None if task.state == State::Sent => Html::default(),
         None => tick_form("", row_button("page-undo", bdi(name))),
     };
 

@@ -7,7 +7,7 @@ use allod_protocol::model::{
     value::{Decimal, Type},
 };
 use allod_text::time_text;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::framework::{FormData, PageContext, PageError, bdi, labelled_control, parts::*};
 
@@ -18,7 +18,7 @@ const YEAR_SECONDS: u64 = 365 * DAY_SECONDS;
 pub struct Mistake {
     /// The name of the control, or nothing if it is about the whole form.
     control: String,
-    text: Markup,
+    text: Html,
 }
 
 impl Mistake {
@@ -69,15 +69,15 @@ impl<'f> FilledForm<'f> {
         self.wrong_control.is_some()
     }
 
-    pub fn text(&self, name: &str, label: impl Phrase) -> Markup {
+    pub fn text(&self, name: &str, label: impl Phrase) -> Html {
         self.field(Input::Text, name, label)
     }
 
-    pub fn number(&self, name: &str, label: impl Phrase) -> Markup {
+    pub fn number(&self, name: &str, label: impl Phrase) -> Html {
         self.field(Input::Number, name, label)
     }
 
-    pub fn field(&self, input: Input, name: &str, label: impl Phrase) -> Markup {
+    pub fn field(&self, input: Input, name: &str, label: impl Phrase) -> Html {
         let is_wrong = self.is_wrong(name);
         let control = html! {
             input type=(if input == Input::Date { "date" } else { "text" }) id=(name) name=(name) autocomplete="off"
@@ -94,7 +94,7 @@ impl<'f> FilledForm<'f> {
         name: &str,
         label: impl Phrase,
         options: impl IntoIterator<Item = (&'v str, String)>,
-    ) -> Markup {
+    ) -> Html {
         let is_wrong = self.is_wrong(name);
         let control = html! {
             select id=(name) name=(name) autofocus[is_wrong] aria-invalid=[is_wrong.then_some("true")]
@@ -114,7 +114,7 @@ impl<'f> FilledForm<'f> {
 }
 
 /// A [`tag`] with words that the terminal shares, and that therefore begin in lower case.
-pub fn capitalised_tag(tone: Tone, text: impl Phrase) -> Markup {
+pub fn capitalised_tag(tone: Tone, text: impl Phrase) -> Html {
     tag(tone, html! { span.sentence { (text.markup()) } })
 }
 

@@ -8,7 +8,7 @@ use allod_api::{ListPayments, PaymentsJson, PaymentsTotalJson, Url};
 use allod_finance::sums::{Flow, INCOME, categories};
 use allod_messages::insights::{figures::group_name, period::Period};
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use self::table::{ROWS, render_table};
 use crate::{
@@ -65,7 +65,7 @@ async fn show_payments(context: PageContext) -> PageResult {
     context.screen(Tab::Spending, "label-payments").show(html! {
         (back_link(period.insights_url(), "insights-place"))
         (heading("label-payments", render_choice(query, category, &found.payees)))
-        @if let Some(reason) = &refusal { div role="alert" { (Notice::warning(reason.render())) } }
+        @if let Some(reason) = &refusal { div role="alert" { (Notice::warning(reason.to_html())) } }
         (figures(build_figure(&found.totals, category, period)))
         (list)
         p.hint { (say("insights-guessed")) " " (help_link(Topic::Figures)) }
@@ -86,7 +86,7 @@ fn build_request(query: &FormData, period: Period) -> ListPayments {
 }
 
 /// Renders which payments are chosen, besides their days.
-fn render_choice(query: &FormData, category: Option<&str>, payees: &[String]) -> Markup {
+fn render_choice(query: &FormData, category: Option<&str>, payees: &[String]) -> Html {
     html! {
         @if let Some(category) = category { (group_name(&locale(), category)) }
         @if category.is_some() && !payees.is_empty() { " · " }
@@ -112,10 +112,10 @@ fn build_figure(
         Flow::Income => "insights-income",
         Flow::Excluded => "insights-left-out",
     };
-    Some(Figure::new(label, amount).hint(period.so_far_text(&locale()).render()))
+    Some(Figure::new(label, amount).hint(period.so_far_text(&locale()).to_html()))
 }
 
-fn render_list(found: &PaymentsJson, category: Option<&str>) -> Markup {
+fn render_list(found: &PaymentsJson, category: Option<&str>) -> Html {
     if !found.items.is_empty() {
         return render_table(&found.items, &found.totals);
     }
@@ -129,7 +129,7 @@ fn render_list(found: &PaymentsJson, category: Option<&str>) -> Markup {
 }
 
 /// Renders tabs for the same payments in the month or the year before and after.
-fn render_neighbours(query: &FormData, period: Period) -> Markup {
+fn render_neighbours(query: &FormData, period: Period) -> Html {
     let today = locale().day_ahead(0);
     let has_begun = |other: &Period| other.since.is_some_and(|first| first <= today);
     let neighbours = [1, 0, -1]
@@ -138,7 +138,7 @@ fn render_neighbours(query: &FormData, period: Period) -> Markup {
         .filter(has_begun)
         .collect_vec();
     if neighbours.len() < 2 {
-        return Markup::default();
+        return Html::default();
     }
 
     let add_choice = |url: Url, name| url.with_optional_param(name, query.non_empty(name));
@@ -157,10 +157,10 @@ fn render_neighbours(query: &FormData, period: Period) -> Markup {
 }
 
 /// Renders the form that chooses other payments.
-fn render_filters(query: &FormData, is_open: bool) -> Markup {
+fn render_filters(query: &FormData, is_open: bool) -> Html {
     let category = Select::new("category", "insights-column-category")
         .option("", "payments-all-spending")
-        .options(categories().map(|category| (category, group_name(&locale(), category).render())))
+        .options(categories().map(|category| (category, group_name(&locale(), category).to_html())))
         .selected(query.value("category"));
     let who = if query.has("company") {
         "company"
@@ -185,7 +185,7 @@ fn render_filters(query: &FormData, is_open: bool) -> Markup {
 }
 
 /// Renders a link to the payments to those whom a search names, if there are any.
-pub async fn of_search(context: &PageContext, words: &str) -> Markup {
+pub async fn of_search(context: &PageContext, words: &str) -> Html {
     // A search does not wait for books that are still being made.
     const AWAITED: Duration = Duration::from_millis(300);
     let request = ListPayments::new().payee(words).limit(1);

@@ -7,7 +7,7 @@ use allod_api::{
 };
 use allod_client::{ClientError, IMPORT_DEADLINE};
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::mail_accounts::AWAITED;
 use crate::framework::{
@@ -46,7 +46,7 @@ async fn questions_screen(context: PageContext) -> PageResult {
             (back_link(BILLS_PATH, "documents-place"))
             (heading("private-mail-title", "private-mail-lead"))
             @if open.questions.is_empty() {
-                (card(empty_state(Icon::Mail, "private-mail-none", Markup::default())))
+                (card(empty_state(Icon::Mail, "private-mail-none", Html::default())))
             } @else if open.questions.len() == 1 {
                 (card(rows(question_rows)))
             } @else {
@@ -80,7 +80,7 @@ fn question_row(context: &PageContext, question: &MailQuestionJson) -> Row {
 }
 
 /// Renders the subject and the day of a question's mail.
-fn render_mail(question: &MailQuestionJson) -> Markup {
+fn render_mail(question: &MailQuestionJson) -> Html {
     html! {
         @if !question.subject.is_empty() { (quoted(&question.subject)) " · " }
         (locale().date(question.received.0))

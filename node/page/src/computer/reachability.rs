@@ -8,7 +8,7 @@ use allod_api::{
 use allod_messages::{publisher::Proposals, reach::host_and_port};
 use allod_protocol::model::relay::RelayUrl;
 use axum::http::StatusCode;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::app_address;
 use crate::framework::{
@@ -27,10 +27,10 @@ pub fn routes() -> Routes {
 
 /// Returns what Today says: a notice that customers can't reach the company, or else a line about
 /// whether one has.
-pub fn on_today(context: &PageContext, status: &StatusJson) -> (Option<Notice>, Markup) {
+pub fn on_today(context: &PageContext, status: &StatusJson) -> (Option<Notice>, Html) {
     // All of a demo's customers are on this computer.
     if context.page.host().is_demo() {
-        return (None, Markup::default());
+        return (None, Html::default());
     }
 
     let problem = router_problem(status);
@@ -44,17 +44,17 @@ pub fn on_today(context: &PageContext, status: &StatusJson) -> (Option<Notice>, 
             @if let Some(problem) = problem { (problem) }
         };
         let notice = Notice::new(Icon::Warning, text).link(IN_SETTINGS, "reach-set-up");
-        return (Some(notice), Markup::default());
+        return (Some(notice), Html::default());
     }
 
     // Each shard knows only of its own calls.
     if context.page.host().shard_numbers_if_several().is_some() {
-        return (None, Markup::default());
+        return (None, Html::default());
     }
     (None, footnote(render_last_reached(status)))
 }
 
-fn render_last_reached(status: &StatusJson) -> Markup {
+fn render_last_reached(status: &StatusJson) -> Html {
     match &status.outside {
         Some(outside) if status.reach != NodeReach::None => {
             say(msg!(outside.message_id(), at = outside.reached))
@@ -117,7 +117,7 @@ async fn show_ways(context: &PageContext, here: &str, typed: &FormData) -> PageR
         } else {
             address.as_deref()
         }))
-        .render();
+        .to_html();
 
     if here == IN_SETUP {
         let content = html! {
@@ -151,7 +151,7 @@ struct Ways<'w> {
 
 impl Ways<'_> {
     /// Renders the publisher's app and relays with one button, and the form for another relay.
-    fn render_proposals(&self, proposals: &Proposals) -> Markup {
+    fn render_proposals(&self, proposals: &Proposals) -> Html {
         let relays = join_all_names(proposals.relays.iter().map(RelayUrl::host));
         let count = proposals.relays.len();
         let agree = html! {
@@ -171,10 +171,10 @@ impl Ways<'_> {
             }))
             .part(self.context.part_form(self.here, agree))
             .part(self.render_fold("proposed-other", self.typed.value("way") == "relay", other))
-            .render()
+            .to_html()
     }
 
-    fn render_relay(&self, ours: &[RelayJson]) -> Markup {
+    fn render_relay(&self, ours: &[RelayJson]) -> Html {
         let relay_rows = ours.iter().map(|relay| {
             let row = Row::new(html! { (relay.relay) });
             if relay.online {
@@ -196,10 +196,10 @@ impl Ways<'_> {
                 div.actions { button name="way" value="relay" { (say("page-relays-do")) } }
             }));
         }
-        card.render()
+        card.to_html()
     }
 
-    fn render_router(&self, status: &StatusJson, is_in_use: bool) -> Markup {
+    fn render_router(&self, status: &StatusJson, is_in_use: bool) -> Html {
         let form = html! {
             @if !is_in_use {
                 (paragraph(msg!("reach-router-how", port = &self.port)))
@@ -221,7 +221,7 @@ impl Ways<'_> {
     }
 
     /// `current` is the address that was entered before.
-    fn render_address(&self, current: Option<&str>) -> Markup {
+    fn render_address(&self, current: Option<&str>) -> Html {
         let address = self.typed.value_or("address", current.unwrap_or_default());
         let form = html! {
             (Field::text("address", "reach-address-label", address))
@@ -235,7 +235,7 @@ impl Ways<'_> {
         self.render_fold("reach-address", is_open, form)
     }
 
-    fn render_fold(&self, title: &'static str, is_open: bool, form: Markup) -> Markup {
+    fn render_fold(&self, title: &'static str, is_open: bool, form: Html) -> Html {
         html! {
             details.fold open[is_open] { summary { (say(title)) } (self.context.part_form(self.here, form)) }
         }

@@ -2,7 +2,7 @@
 
 use allod_api::{Secret, Unlock};
 use allod_client::ClientError;
-use maud::{Markup, html};
+use maud::{Html, html};
 use zeroize::Zeroizing;
 
 use crate::framework::{Choice, Field, FormData, PageContext, PageResult, Routes, parts::*};
@@ -14,7 +14,7 @@ pub fn routes() -> Routes {
 }
 
 /// Renders the checkbox, with what it means.
-pub fn render_choice(is_ticked: bool) -> Markup {
+pub fn render_choice(is_ticked: bool) -> Html {
     let hint = html! { (say("page-keyring-means")) " " (say("agent-keyring-means")) };
     Choice::checkbox("auto", "auto", "yes")
         .checked(is_ticked)
@@ -22,7 +22,7 @@ pub fn render_choice(is_ticked: bool) -> Markup {
 }
 
 /// Renders its disclosure in Settings.
-pub fn setting(context: &PageContext) -> Markup {
+pub fn setting(context: &PageContext) -> Html {
     let uses_keyring = context.page.uses_keyring();
     let fields = html! {
         (render_choice(uses_keyring))

@@ -11,7 +11,7 @@ use allod_protocol::{
     back_office::api_keys::KeyId,
     operations::review::{ALL, GIFTS, SYSTEMS},
 };
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::checkout;
 use crate::framework::{
@@ -96,7 +96,7 @@ async fn stopped_codes_news(reader: &NewsContext) -> Option<NewsItem> {
 
 /// How the page asks for a missing secret.
 struct SecretRequest {
-    title: Markup,
+    title: Html,
     line: &'static str,
     /// The screen that takes it, or says how to give it.
     path: &'static str,
@@ -128,9 +128,9 @@ impl SecretRequest {
 }
 
 /// Renders the card of the secrets to enter again, which is empty if there are none.
-fn render_missing_secrets(secrets: &[MissingSecretJson]) -> Markup {
+fn render_missing_secrets(secrets: &[MissingSecretJson]) -> Html {
     let secret_rows = rows(secrets.iter().map(SecretRequest::to_row));
-    Card::new("secret-page-title").part(secret_rows).render()
+    Card::new("secret-page-title").part(secret_rows).to_html()
 }
 
 /// Where the key stands that ends the customers' pause.
@@ -176,7 +176,7 @@ fn count_of(customers: &CustomersBackJson) -> Message {
 }
 
 /// Renders how many customers are back, and what brings back the others.
-fn render_progress(customers: &CustomersBackJson, key: NewKey) -> Markup {
+fn render_progress(customers: &CustomersBackJson, key: NewKey) -> Html {
     let mut card = Card::new("page-place-customers").padded(paragraph(bold(count_of(customers))));
     if customers.away > 0 {
         card = card.padded(html! {
@@ -186,7 +186,7 @@ fn render_progress(customers: &CustomersBackJson, key: NewKey) -> Markup {
             @if key == NewKey::Unpublished { (secondary_action_row_to(SITE, "review-publish")) }
         });
     }
-    card.render()
+    card.to_html()
 }
 
 async fn show(context: PageContext) -> PageResult {
@@ -196,7 +196,7 @@ async fn show(context: PageContext) -> PageResult {
         .map_err(|error| context.error_screen(&error))?;
 
     let main = if waiting.is_empty() && !waiting.missing_secrets.is_empty() {
-        Markup::default()
+        Html::default()
     } else if waiting.is_empty() {
         card(empty_state(
             Icon::Check,
@@ -208,7 +208,7 @@ async fn show(context: PageContext) -> PageResult {
         Card::new("review-held")
             .part(rows(waiting_rows(&context, &waiting)))
             .footer(html! { (footnote("review-page-all-how")) (approve_all) })
-            .render()
+            .to_html()
     };
     let progress = html! { @if let Some(customers) = &waiting.customers { (render_progress(customers, key)) } };
 
@@ -225,7 +225,7 @@ async fn show(context: PageContext) -> PageResult {
 
 /// A row for each thing that is on hold, with what to check before it is approved.
 fn waiting_rows(context: &PageContext, waiting: &ReviewJson) -> Vec<Row> {
-    let held = |title: Markup, advice: Message, id: &str, removal: Option<(&str, &str)>| {
+    let held = |title: Html, advice: Message, id: &str, removal: Option<(&str, &str)>| {
         let action = if id == SYSTEMS {
             "review-page-complete"
         } else {
@@ -292,7 +292,7 @@ fn waiting_rows(context: &PageContext, waiting: &ReviewJson) -> Vec<Row> {
 }
 
 /// Fetches the notice that some counter codes are off since a restore, if any are.
-pub async fn load_codes_notice(context: &PageContext) -> Markup {
+pub async fn load_codes_notice(context: &PageContext) -> Html {
     let waiting = context
         .try_call(ShowReview::new())
         .await

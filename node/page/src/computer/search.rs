@@ -3,10 +3,13 @@
 use std::collections::BTreeMap;
 
 use allod_api::{CompanyJson, FoundJson, ListDocuments, Search, Url};
-use allod_messages::fields::{self, field_label, kind_label, split_path};
+use allod_messages::{
+    HtmlExt,
+    fields::{self, field_label, kind_label, split_path},
+};
 use allod_text::sender_names::name_key;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     computer::{bills, companies, payments},
@@ -45,12 +48,12 @@ async fn show_results(context: PageContext) -> PageResult {
     let cards = render_groups(&context, words).await?;
     context.screen(Tab::Search, "page-search").show(html! {
         (heading("page-search", quoted(words)))
-        @if cards.0.is_empty() { (render_nothing_found()) } @else { (cards) }
+        @if cards.is_empty() { (render_nothing_found()) } @else { (cards) }
     })
 }
 
 /// Renders a card for each group that has results.
-async fn render_groups(context: &PageContext, words: &str) -> Result<Markup, PageError> {
+async fn render_groups(context: &PageContext, words: &str) -> Result<Html, PageError> {
     let found = find_values(context, words).await?;
     let register = companies::without_allod(context).await?;
     let values = ValueRows::load(context, words, &register).await?;
@@ -173,7 +176,7 @@ async fn render_bills(context: &PageContext, words: &str) -> Result<Card, PageEr
 }
 
 /// Renders the filter above a company's records.
-pub fn render_records_filter(words: &str) -> Markup {
+pub fn render_records_filter(words: &str) -> Html {
     let field = Field {
         input_type: "search",
         ..Field::text("q", "page-data-search", words)
@@ -196,7 +199,7 @@ pub async fn show_company_records(context: &PageContext, words: &str) -> PageRes
         (headline("page-search"))
         (context.shard_navigation("page-shards-records", address.as_str()))
         (render_records_filter(words))
-        @if list.0.is_empty() { (render_nothing_found()) } @else { (card(list)) }
+        @if list.is_empty() { (render_nothing_found()) } @else { (card(list)) }
         (render_limit(&found))
     })
 }
@@ -206,16 +209,12 @@ async fn find_values(context: &PageContext, words: &str) -> Result<Vec<FoundJson
     Ok(call_with_index(context, request).await?.items)
 }
 
-fn render_nothing_found() -> Markup {
-    card(empty_state(
-        Icon::Search,
-        "page-found-not",
-        Markup::default(),
-    ))
+fn render_nothing_found() -> Html {
+    card(empty_state(Icon::Search, "page-found-not", Html::default()))
 }
 
 /// Says that there may be more results, if the search returned as many as it may.
-fn render_limit(found: &[FoundJson]) -> Markup {
+fn render_limit(found: &[FoundJson]) -> Html {
     html! { @if found.len() >= LINES_PER_PAGE { (footnote("page-found-many")) } }
 }
 
@@ -275,12 +274,12 @@ impl<'w> ValueRows<'w> {
         if count > 0 && !locale.for_company {
             row = row.line(msg!("page-have", count));
         }
-        row.end(muted_text(record_summary(&locale, &field.beside).render()))
+        row.end(muted_text(record_summary(&locale, &field.beside).to_html()))
     }
 }
 
 /// The text with what was searched for in bold.
-pub fn hits(value: &str, words: &str) -> Markup {
+pub fn hits(value: &str, words: &str) -> Html {
     let shown = fields::shortened(value);
     let lower = shown.to_lowercase();
     let first = words

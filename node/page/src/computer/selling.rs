@@ -16,7 +16,7 @@ use allod_messages::{
     fields, selling,
 };
 use allod_protocol::model::relay::{Category, ComputedAnswer};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use strum::IntoEnumIterator;
 
 use self::{draft::Rest, form::OfferForm};
@@ -60,7 +60,7 @@ pub fn routes() -> Routes {
 }
 
 /// The header and the tabs that the three lists share.
-fn render_top(current_path: &str) -> Markup {
+fn render_top(current_path: &str) -> Html {
     let links = [
         (OFFERS_PATH, "offers-place-standing"),
         (QUOTE_REQUESTS_PATH, "offers-place-quote-requests"),
@@ -125,9 +125,9 @@ fn reach_card(selling: &SellingJson) -> Card {
 }
 
 /// A table of offers, or an empty state.
-fn render_offers<'o>(offers: impl ExactSizeIterator<Item = &'o OwnOfferJson>) -> Markup {
+fn render_offers<'o>(offers: impl ExactSizeIterator<Item = &'o OwnOfferJson>) -> Html {
     if offers.len() == 0 {
-        return empty_state(Icon::Offer, "offers-empty", Markup::default());
+        return empty_state(Icon::Offer, "offers-empty", Html::default());
     }
 
     Table::new("label-offers", "offers-column-offer")
@@ -136,7 +136,7 @@ fn render_offers<'o>(offers: impl ExactSizeIterator<Item = &'o OwnOfferJson>) ->
         .column("offers-column-chosen")
         .state_column("page-status")
         .lines(offers.map(offer_line))
-        .render()
+        .to_html()
 }
 
 fn offer_line(offer: &OwnOfferJson) -> TableLine {
@@ -144,7 +144,7 @@ fn offer_line(offer: &OwnOfferJson) -> TableLine {
     let audience = match (&offer.peer, &offer.quote_request) {
         (Some(peer), _) => say_about("offers-for-customer", peer),
         (None, Some(_)) => say("offers-for-stranger"),
-        (None, None) => selling::category(lang(), category_of(offer).as_str()).render(),
+        (None, None) => selling::category(lang(), category_of(offer).as_str()).to_html(),
     };
     let choices = offer.chosen_by.len();
 
@@ -156,11 +156,11 @@ fn offer_line(offer: &OwnOfferJson) -> TableLine {
         .cell(state_tag(offer))
 }
 
-fn render_choice_count(count: usize) -> Markup {
+fn render_choice_count(count: usize) -> Html {
     html! { (count) @if count >= CHOICES_LISTED_MAX { "+" } }
 }
 
-fn state_tag(offer: &OwnOfferJson) -> Markup {
+fn state_tag(offer: &OwnOfferJson) -> Html {
     let tone = match offer.state.known() {
         _ if offer.ended.is_some() || offer.closed => Tone::Plain,
         _ if offer.is_won() => Tone::Good,
@@ -168,25 +168,25 @@ fn state_tag(offer: &OwnOfferJson) -> Markup {
         Some(OfferDelivery::Unsent) => Tone::Bad,
         Some(OfferDelivery::Sent) | None => Tone::Plain,
     };
-    capitalised_tag(tone, selling::state_text(lang(), offer).render())
+    capitalised_tag(tone, selling::state_text(lang(), offer).to_html())
 }
 
 /// The card of a customer's screen that names the offers which they chose.
-pub fn chosen_by_customer(chosen: &[ChosenOfferJson]) -> Markup {
+pub fn chosen_by_customer(chosen: &[ChosenOfferJson]) -> Html {
     if chosen.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
 
     let row = |choice: &ChosenOfferJson| {
         Row::new(name_link(offer_path(&choice.offer), &choice.name))
-            .line(selling::price(lang(), &choice.file).render())
+            .line(selling::price(lang(), &choice.file).to_html())
             .end(locale().day(&choice.at))
     };
     Card::new(msg!("offers-customer-chose", count = chosen.len()))
         .id("chosen")
         .part(rows(chosen.iter().map(row)))
         .footer(footnote("offers-chosen-next"))
-        .render()
+        .to_html()
 }
 
 async fn show_all_offers(context: PageContext, asked: FormData) -> PageResult {
@@ -203,7 +203,7 @@ async fn show_all_offers(context: PageContext, asked: FormData) -> PageResult {
 }
 
 /// Links to the next page of a list, if there is one.
-fn next_page_link(list: Url, next: Option<String>) -> Markup {
+fn next_page_link(list: Url, next: Option<String>) -> Html {
     html! {
         @if let Some(next) = next {
             p { a rel="next" href=(list.with_param("after", &next).as_str()) { (say("page-more")) } }
@@ -231,7 +231,7 @@ async fn show_offer(context: PageContext, id: String) -> PageResult {
         (header)
         (sides(
             html! { (render_choices(&context, &offer)) (card(render_offer_facts(&offer))) },
-            delivery_card(&offer).render(),
+            delivery_card(&offer).to_html(),
         ))
     })
 }
@@ -253,9 +253,9 @@ fn delivery_card(offer: &OwnOfferJson) -> Card {
 }
 
 /// The customers who chose the offer.
-fn render_choices(context: &PageContext, offer: &OwnOfferJson) -> Markup {
+fn render_choices(context: &PageContext, offer: &OwnOfferJson) -> Html {
     if offer.choices.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
 
     let count = tag(Tone::Plain, render_choice_count(offer.choices.len()));
@@ -270,7 +270,7 @@ fn render_choices(context: &PageContext, offer: &OwnOfferJson) -> Markup {
 }
 
 /// All that an offer says.
-fn render_offer_facts(offer: &OwnOfferJson) -> Markup {
+fn render_offer_facts(offer: &OwnOfferJson) -> Html {
     let file = OfferFile::of(offer);
     let asks = labels(&locale(), &file.asks);
     let purpose = purpose_name(&locale(), file.purpose.as_text());
@@ -282,7 +282,7 @@ fn render_offer_facts(offer: &OwnOfferJson) -> Markup {
         (fact("column-expires", locale().day(&offer.until)))
         @for kind in for_category(category_of(offer)) {
             @if let Some(value) = file.facts.get(&kind.name) {
-                (fact(kind.label(lang()).render(), bdi(&fields::format_untyped(&locale(), value))))
+                (fact(kind.label(lang()).to_html(), bdi(&fields::format_untyped(&locale(), value))))
             }
         }
         (fact("offers-who-may", html! {
@@ -292,7 +292,7 @@ fn render_offer_facts(offer: &OwnOfferJson) -> Markup {
         }))
         (fact("offers-you-get", html! {
             @if asks.is_empty() { (say("label-nothing")) }
-            @else { (with_hint(asks.join(", ").render(), msg!("offers-kept-for", purpose, span))) }
+            @else { (with_hint(asks.join(", ").to_html(), msg!("offers-kept-for", purpose, span))) }
         }))
         (fact("offers-quote-request-terms", html! {
             @if offer.takes_terms { (say("offers-terms-theirs")) }
@@ -302,9 +302,9 @@ fn render_offer_facts(offer: &OwnOfferJson) -> Markup {
     })
 }
 
-fn render_criterion(criterion: &Criterion) -> Markup {
+fn render_criterion(criterion: &Criterion) -> Html {
     let Some(answer) = ComputedAnswer::parse(&criterion.answer) else {
-        return Markup::default();
+        return Html::default();
     };
 
     let mut bounds = Vec::new();
@@ -349,7 +349,7 @@ async fn show_new_form(context: PageContext, asked: FormData) -> PageResult {
                 legend.unseen { (say("quote-requests-column-category")) }
                 @for word in Category::iter().map(Category::as_str) {
                     (Choice::radio("category", word, word).required(true)
-                        .label(selling::category(lang(), word).render()))
+                        .label(selling::category(lang(), word).to_html()))
                 }
             }
             (submit_or("page-go-on", OFFERS_PATH, "page-not-now"))
@@ -389,7 +389,7 @@ fn render_form(
         .sheet(title)
         .bad_request_if(form.filled.has_mistake())
         .show(html! {
-            (heading(title, selling::category(lang(), category.as_str()).render()))
+            (heading(title, selling::category(lang(), category.as_str()).to_html()))
             form.stack method="post" action=(context.form_action(&action)) data-still {
                 (no_default_button())
                 (hidden_field("category", category.as_str()))

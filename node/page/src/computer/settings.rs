@@ -6,7 +6,7 @@ use allod_api::ZIP_FORMAT;
 use allod_filing::export::{Archive, ArchiveChunk};
 use axum::body::Body;
 use futures::stream;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     framework::{PageContext, PageResult, parts::*},
@@ -27,7 +27,7 @@ const COMPANY_SETTINGS: [(&str, &str); 9] = [
 ];
 
 /// Renders the cards that only a computer has.
-pub fn render_cards(context: &PageContext) -> Markup {
+pub fn render_cards(context: &PageContext) -> Html {
     let links = COMPANY_SETTINGS.map(|(path, name)| Row::plain(link_to(path, name)));
     html! {
         @if context.is_company() { (Card::new("page-settings-firm").part(rows(links))) }
@@ -36,8 +36,8 @@ pub fn render_cards(context: &PageContext) -> Markup {
 }
 
 /// Renders the row of the export that includes the original files.
-pub fn render_export_row() -> Markup {
-    export_row(ZIP_FORMAT, "page-leaving-do").render()
+pub fn render_export_row() -> Html {
+    export_row(ZIP_FORMAT, "page-leaving-do").to_html()
 }
 
 /// Sends everything as an archive, with the original files.

@@ -22,7 +22,7 @@ use allod_messages::Lang;
 use allod_protocol::step::command::NodeKind;
 use allod_text::address::Address;
 use axum::{extract::DefaultBodyLimit, http::StatusCode, response::Response};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use strum::IntoEnumIterator;
 use tokio::{sync::oneshot, task::spawn_blocking, time::sleep};
 use zeroize::Zeroizing;
@@ -81,12 +81,12 @@ pub fn routes() -> Routes {
         )
 }
 
-fn screen(title: impl Title, content: &Markup) -> Response {
+fn screen(title: impl Title, content: &Html) -> Response {
     bare_screen(StatusCode::OK, title, content)
 }
 
 /// Renders the top of a step: its title, its number, and the message that the last action left.
-fn step_header(context: &PageContext, number: u64, title: impl Phrase) -> Markup {
+fn step_header(context: &PageContext, number: u64, title: impl Phrase) -> Html {
     html! { (heading(title, msg!("page-first-step", number))) (context.said_first()) }
 }
 
@@ -110,7 +110,7 @@ async fn show_welcome(context: PageContext) -> Response {
 }
 
 /// Renders what Allod does and the ways to begin, in one language.
-fn render_welcome(language: Lang) -> Markup {
+fn render_welcome(language: Lang) -> Html {
     let locale = Locale::new(language);
     let code = language.as_str();
     let introduction = html! {
@@ -148,7 +148,7 @@ async fn ask_kind(context: PageContext) -> Response {
     let option = |kind: &str, line: &'static str, button: &'static str| {
         let content =
             html! { (paragraph(line)) div.actions { (value_button("kind", kind, button)) } };
-        Card::untitled().padded(content).render()
+        Card::untitled().padded(content).to_html()
     };
     let content = html! {
         (back_link("/first", "page-first-back"))

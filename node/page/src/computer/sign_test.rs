@@ -5,7 +5,7 @@
 use allod_api::{CheckJson, TestSign};
 use allod_messages::Facts;
 use axum::http::StatusCode;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{app_address, tabs::for_a_company};
 use crate::framework::{
@@ -21,13 +21,13 @@ pub fn routes() -> Routes {
 }
 
 /// The button that starts the test.
-pub fn render_button(context: &PageContext) -> Markup {
+pub fn render_button(context: &PageContext) -> Html {
     context.post_form(HERE, html! { button.second { (say("sign-test")) } })
 }
 
 async fn show_untested(context: PageContext) -> PageResult {
     for_a_company(&context, "/")?;
-    show(&context, &Markup::default())
+    show(&context, &Html::default())
 }
 
 async fn show_tested(context: PageContext) -> PageResult {
@@ -40,7 +40,7 @@ async fn show_tested(context: PageContext) -> PageResult {
     show(&context, &results)
 }
 
-fn show(context: &PageContext, results: &Markup) -> PageResult {
+fn show(context: &PageContext, results: &Html) -> PageResult {
     context.screen(Tab::Customers, "sign-test").show(html! {
         (back_link("/code", "page-place-code"))
         (heading("sign-test", "sign-test-lead"))
@@ -63,7 +63,7 @@ async fn show_in_setup(context: PageContext) -> PageResult {
     Ok(bare_screen(StatusCode::OK, "sign-test", &content))
 }
 
-fn render_checks(checks: &[CheckJson]) -> Markup {
+fn render_checks(checks: &[CheckJson]) -> Html {
     html! { div #results role="status" { (card(rows(checks.iter().map(render_check)))) } }
 }
 

@@ -17,7 +17,7 @@ use axum::{
     response::{IntoResponse, Response},
     routing,
 };
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use strum::IntoEnumIterator;
 
 use crate::{
@@ -72,7 +72,7 @@ const fn role_messages(role: Role) -> (&'static str, &'static str) {
     }
 }
 
-fn render_logins(context: &PageContext, logins: &[LoginJson]) -> Markup {
+fn render_logins(context: &PageContext, logins: &[LoginJson]) -> Html {
     let roles = html! {
         @for role in Role::iter() {
             @let (name, allowed) = role_messages(role);
@@ -85,7 +85,7 @@ fn render_logins(context: &PageContext, logins: &[LoginJson]) -> Markup {
     Card::with_count("staff-logins", logins.len())
         .part(rows(logins.iter().map(|login| login_row(context, login))))
         .part(context.folded_form("staff-add", HERE, "staff-add", fields))
-        .render()
+        .to_html()
 }
 
 fn login_row(context: &PageContext, login: &LoginJson) -> Row {
@@ -103,14 +103,14 @@ fn login_row(context: &PageContext, login: &LoginJson) -> Row {
     row.action(context.post_form("/staff/remove", remove))
 }
 
-fn render_account(context: &PageContext, account: &str) -> Markup {
+fn render_account(context: &PageContext, account: &str) -> Html {
     let fields = html! { (Field::text("iban", "staff-account-iban", account)) (footnote("staff-account-how")) };
     Card::new("staff-account")
         .part(facts(
             html! { @if !account.is_empty() { (fact("staff-account-iban", bdi(account))) } },
         ))
         .part(context.folded_form("label-edit", ACCOUNT, "page-save", fields))
-        .render()
+        .to_html()
 }
 
 /// Saves the company's bank account, which is the only one that any employee may name.
@@ -126,7 +126,7 @@ async fn set_account(context: PageContext, sent: FormData) -> PageResult {
 }
 
 /// Renders where employees find the page, with the forms that change that.
-fn render_page_state(context: &PageContext, page: &StaffPageJson) -> Markup {
+fn render_page_state(context: &PageContext, page: &StaffPageJson) -> Html {
     let titled = |tone, state: &'static str| {
         Card::new(html! { (say("staff-page-title")) " " (tag(tone, state)) })
     };
@@ -160,11 +160,11 @@ fn render_page_state(context: &PageContext, page: &StaffPageJson) -> Markup {
     .footer(html! {
         @if page.url.is_some() { (context.post_form("/staff/page/close", secondary_button("staff-page-close"))) }
     })
-    .render()
+    .to_html()
 }
 
 /// Renders hexadecimal digits in pairs, as a device shows them.
-fn render_fingerprint(fingerprint: &str) -> Markup {
+fn render_fingerprint(fingerprint: &str) -> Html {
     html! {
         pre.code {
             @for line in fingerprint.as_bytes().chunks(16) {
@@ -280,7 +280,7 @@ async fn show_audit(context: PageContext, asked: FormData) -> PageResult {
         card = card.part(empty_state(
             Icon::Eye,
             context.count_title(0, "audit-none"),
-            Markup::default(),
+            Html::default(),
         ));
     }
     if let Some(next) = &lines.next {
@@ -341,7 +341,7 @@ fn audit_line(entry: &AuditJson) -> TableLine {
 }
 
 /// Renders which details an entry is about, and for which purpose.
-fn render_subjects(entry: &AuditJson) -> Markup {
+fn render_subjects(entry: &AuditJson) -> Html {
     html! {
         @if !entry.paths.is_empty() {
             @match allod_messages::audit::subjects(lang(), entry) {

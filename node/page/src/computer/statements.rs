@@ -4,7 +4,7 @@
 use allod_api::{ShowStatements, StatementsJson};
 use allod_client::ClientError;
 use allod_messages::statements::describe_end;
-use maud::Markup;
+use maud::Html;
 
 use crate::framework::{NewsContext, NewsItem, PageContext, PageError, Rank, parts::*};
 
@@ -13,10 +13,10 @@ pub const MATTER: &str = "statements";
 
 /// Renders the line below a screen's title that says when the statements end. It is empty if there
 /// are none.
-pub async fn load_line(context: &PageContext) -> Result<Markup, PageError> {
+pub async fn load_line(context: &PageContext) -> Result<Html, PageError> {
     let statements = context.call(ShowStatements::new()).await?;
     if statements.accounts.is_empty() {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
     Ok(say(describe_end(&locale(), &statements)))
 }

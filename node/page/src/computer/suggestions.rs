@@ -1,7 +1,7 @@
 //! Shows values that come from confirmed bills, each with a link to its bill.
 
 use allod_api::{ShowSuggestions, SuggestionJson, SuggestionsJson, Url, Who};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::framework::{FormData, PageContext, PageError, parts::*};
 
@@ -14,7 +14,7 @@ pub async fn load(context: &PageContext, company: &Who) -> Result<SuggestionsJso
 }
 
 /// The link to the bill that a value is from. It opens beside a form, which keeps what was typed.
-pub fn source_link(suggestion: &SuggestionJson) -> Markup {
+pub fn source_link(suggestion: &SuggestionJson) -> Html {
     let path = Url::new("/documents").segment(&suggestion.document);
     let peer = &suggestion.company;
     let text = match suggestion.date {
@@ -66,7 +66,7 @@ impl<'v> Prefilled<'v> {
     }
 
     /// The field's label, with the link to the bill if the value is from one.
-    pub fn label(&self, text: impl Phrase) -> Markup {
+    pub fn label(&self, text: impl Phrase) -> Html {
         match self.suggestion {
             Some(suggestion) => with_hint(text, source_link(suggestion)),
             None => text.markup(),

@@ -1,7 +1,7 @@
 //! The tabs of a computer's page, and the links that several of its screens share.
 
 use allod_api::{ListQuoteRequests, Url};
-use maud::Markup;
+use maud::Html;
 
 use crate::framework::{PageContext, PageError, Tab, parts::*, payee_company_path, redirect};
 
@@ -18,10 +18,7 @@ impl PageContext {
 
 /// Renders the tabs within Contracts. There are none until offers can come, or the person has a
 /// quote request.
-pub async fn contracts_tabs(
-    context: &PageContext,
-    current_path: &str,
-) -> Result<Markup, PageError> {
+pub async fn contracts_tabs(context: &PageContext, current_path: &str) -> Result<Html, PageError> {
     let has_quotes = current_path == "/buy"
         || context.has_relay_or_company().await?
         || !context
@@ -29,7 +26,7 @@ pub async fn contracts_tabs(
             .await?
             .is_empty();
     if !has_quotes {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
 
     let links = [
@@ -48,12 +45,12 @@ pub fn for_a_company(context: &PageContext, instead: &str) -> Result<(), PageErr
     }
 }
 
-pub fn back_to_companies() -> Markup {
+pub fn back_to_companies() -> Html {
     back_link("/companies", "page-place-companies")
 }
 
 /// A name from a bank statement, as a link to its company's page.
-pub fn payee_link(payee: &str) -> Markup {
+pub fn payee_link(payee: &str) -> Html {
     name_link(payee_company_path(payee), payee)
 }
 

@@ -2,7 +2,7 @@
 
 use allod_api::{ChangeWebhook, ListSystems, SystemJson};
 use allod_protocol::back_office::systems::MIRROR;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     computer::{staff::show_secret, tabs::for_a_company},
@@ -22,7 +22,7 @@ async fn show(context: PageContext) -> PageResult {
     context.screen(Tab::Settings, "systems-title").show(html! {
         (back_link("/settings", "page-place-settings"))
         (headline("systems-title"))
-        @if systems.is_empty() { (card(empty_state(Icon::Settings, "systems-none", Markup::default()))) }
+        @if systems.is_empty() { (card(empty_state(Icon::Settings, "systems-none", Html::default()))) }
         div.columns { @for system in &systems { (system_card(&context, system)) } }
     })
 }

@@ -10,7 +10,7 @@ use allod_messages::{
 };
 use allod_protocol::model::postal::{ADDRESS_KIND, LINE_MAX_BYTES};
 use allod_text::address::{Address, Country, Line};
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 use rand_core::Rng;
 
 use super::{
@@ -44,7 +44,7 @@ const LINE_TERMS: [(Line, &str, &str); 14] = [
 const TYPED: &str = "typed";
 
 /// Renders an address as its country writes it, one line below the other.
-pub fn address_block(address: &Address) -> Markup {
+pub fn address_block(address: &Address) -> Html {
     html! {
         @for (index, line) in address.lines(lang()).iter().enumerate() {
             @if index > 0 { br; }
@@ -54,7 +54,7 @@ pub fn address_block(address: &Address) -> Markup {
 }
 
 /// The tag of an address whose loan lacks lines.
-pub fn incomplete_tag() -> Markup {
+pub fn incomplete_tag() -> Html {
     tag(Tone::Ask, "address-incomplete")
 }
 
@@ -107,7 +107,7 @@ impl AddressForm {
     ///
     /// # Errors
     /// The sentence that says which line is missing or too long.
-    pub fn read(&self) -> Result<Address, Markup> {
+    pub fn read(&self) -> Result<Address, Html> {
         if let Some(line) = self.wrong_line() {
             let id = if self.address.get(line).is_empty() {
                 "address-lacks"
@@ -150,7 +150,7 @@ impl AddressForm {
         }
     }
 
-    fn render_line(&self, line: Line, autocomplete: &str) -> Markup {
+    fn render_line(&self, line: Line, autocomplete: &str) -> Html {
         let label = html! {
             span.usual { (say(usual_label_id(line))) }
             @for (_, term, id) in LINE_TERMS.iter().filter(|(of, ..)| *of == line) {
@@ -164,7 +164,7 @@ impl AddressForm {
         field.render_invalid_if(self.is_marked(line))
     }
 
-    fn render_country(&self) -> Markup {
+    fn render_country(&self) -> Html {
         let typed = self.address.get(Line::Country);
         let chosen = self.address.country();
         let is_wrong = self.is_marked(Line::Country);
@@ -185,9 +185,9 @@ impl AddressForm {
     }
 }
 
-impl Render for AddressForm {
-    fn render(&self) -> Markup {
-        html! {
+impl ToHtml for AddressForm {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! {
             div.fields.address {
                 (self.render_country())
                 (self.render_line(Line::Street, "address-line1"))
@@ -202,7 +202,7 @@ impl Render for AddressForm {
                 }
                 (self.render_line(Line::Region, "address-level1"))
             }
-        }
+        });
     }
 }
 
@@ -326,7 +326,7 @@ impl AddressChoice {
 
     /// Renders the choice, with only the `lent` lines of each saved address. `sent` is its form, if
     /// that is shown again.
-    pub fn render_lines(&self, lent: &[String], sent: Option<&FormData>) -> Markup {
+    pub fn render_lines(&self, lent: &[String], sent: Option<&FormData>) -> Html {
         let address = self.address();
         if self.is_empty() {
             let begun = if address.is_empty() {
@@ -352,15 +352,10 @@ impl AddressChoice {
     }
 
     /// Renders her other addresses to choose from, and the form for one more.
-    fn render_others(
-        &self,
-        lent: &[String],
-        sent: Option<&FormData>,
-        blank: AddressForm,
-    ) -> Markup {
+    fn render_others(&self, lent: &[String], sent: Option<&FormData>, blank: AddressForm) -> Html {
         let form = sent.map_or(blank, |sent| AddressForm::from_form(sent).with_mistake());
         let Some(first) = self.others().next() else {
-            return form.render();
+            return form.to_html();
         };
 
         let chosen = match sent {
@@ -389,7 +384,7 @@ impl AddressChoice {
         &self,
         context: &PageContext,
         sent: &FormData,
-    ) -> Result<Result<String, Markup>, PageError> {
+    ) -> Result<Result<String, Html>, PageError> {
         if !self.is_empty() && !sent.has("other_address") {
             return Ok(Ok(self.record().to_owned()));
         }
@@ -427,7 +422,7 @@ fn lent_part(address: &Address, lent: &[String]) -> Address {
 }
 
 /// What a person calls one of her addresses.
-fn name_of(saved: &SavedAddressJson) -> Markup {
+fn name_of(saved: &SavedAddressJson) -> Html {
     if saved.record == ME {
         say("address-home")
     } else if saved.label.is_empty() {

@@ -6,9 +6,10 @@
 use std::collections::HashMap;
 
 use allod_api::{HideItem, ListHiddenItems, Url};
+use allod_messages::HtmlExt;
 use itertools::Itertools;
 use jiff::civil::Date;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     Routes,
@@ -75,7 +76,7 @@ impl Agenda {
         self.open.is_empty() && self.hidden.is_empty() && self.figures.is_empty()
     }
 
-    pub fn render_figures(&self) -> Markup {
+    pub fn render_figures(&self) -> Html {
         figures(&self.figures)
     }
 
@@ -88,14 +89,14 @@ impl Agenda {
             0 => Card::new("page-today-to-do"),
             count => Card::with_count("page-today-to-do", count),
         };
-        card = card.id("todo").hint(locale().today().render());
+        card = card.id("todo").hint(locale().today().to_html());
 
         let is_all_done = matters.is_empty() && self.hidden.iter().all(|item| item.is_dismissible);
         if is_all_done && is_complete {
             card = card.part(empty_state(
                 Icon::Check,
                 "page-today-nothing",
-                Markup::default(),
+                Html::default(),
             ));
         }
 
@@ -110,10 +111,10 @@ impl Agenda {
     }
 
     /// Renders the folded list of the hidden matters, each with the button that brings it back.
-    fn render_hidden(&self, context: &PageContext) -> Markup {
+    fn render_hidden(&self, context: &PageContext) -> Html {
         let matters = group_by_matter(&self.hidden);
         if matters.is_empty() {
-            return Markup::default();
+            return Html::default();
         }
 
         let hidden_row = |matter: &Matter| {
@@ -173,14 +174,14 @@ impl Matter<'_> {
     }
 
     /// Renders "Remind me later" and "Dismiss", as far as they apply.
-    fn render_hide_form(&self, context: &PageContext) -> Markup {
+    fn render_hide_form(&self, context: &PageContext) -> Html {
         let buttons = html! {
             @if let Some(day) = self.postponed_until(locale().day_ahead(0)) {
                 button name="until" value=(day) { (say("page-today-later")) }
             }
             @if self.shown.is_dismissible { (main_button("page-today-dismiss")) }
         };
-        if buttons.0.is_empty() {
+        if buttons.is_empty() {
             return buttons;
         }
         context.post_form(hide_path(&self.ids()), buttons)
@@ -275,7 +276,7 @@ fn hide_path(ids: &str) -> Url {
 }
 
 /// Renders the form with which this button brings hidden items back.
-fn undo_form(context: &PageContext, ids: &str, button: &Markup) -> Markup {
+fn undo_form(context: &PageContext, ids: &str, button: &Html) -> Html {
     context.post_form(
         hide_path(ids),
         html! { (hidden_field("undo", "yes")) (button) },
@@ -314,7 +315,7 @@ mod tests {
     use super::*;
 
     fn item(rank: Rank, link: &str) -> NewsItem {
-        NewsItem::new(rank, Markup::default(), link, Markup::default())
+        NewsItem::new(rank, Html::default(), link, Html::default())
     }
 
     fn links<'a>(matters: &[Matter<'a>]) -> Vec<&'a str> {

@@ -17,7 +17,7 @@ use allod_protocol::model::{
     time::Timestamp,
 };
 use allod_text::names::derive_field_name;
-use maud::{Markup, html};
+use maud::{Html, html};
 use strum::IntoEnumIterator;
 
 use super::{
@@ -182,19 +182,19 @@ impl AskDraft {
 
 /// Renders the form's questions, filled in from `form`. If that is empty, nothing is asked for.
 #[must_use]
-pub fn questions(form: &FormData) -> Markup {
+pub fn questions(form: &FormData) -> Html {
     render_questions(form, render_computed_answers(form))
 }
 
 /// Like [`questions`], without the computed answers, which a phone has no records for.
 #[must_use]
-pub fn questions_for_phones(form: &FormData) -> Markup {
-    render_questions(form, Markup::default())
+pub fn questions_for_phones(form: &FormData) -> Html {
+    render_questions(form, Html::default())
 }
 
 /// The hidden answers of a form that asks for the whole address, for as long as is usual.
 #[must_use]
-pub fn hidden_address_ask(purpose: &str) -> Markup {
+pub fn hidden_address_ask(purpose: &str) -> Html {
     html! {
         (hidden_field("address", "needed"))
         (hidden_field("purpose", purpose))
@@ -202,7 +202,7 @@ pub fn hidden_address_ask(purpose: &str) -> Markup {
     }
 }
 
-fn render_questions(form: &FormData, computed: Markup) -> Markup {
+fn render_questions(form: &FormData, computed: Html) -> Html {
     let duration = Select::new("days", "page-asking-days")
         .options(DURATIONS)
         .selected(form.value_or("days", DEFAULT_DAYS));
@@ -214,7 +214,7 @@ fn render_questions(form: &FormData, computed: Markup) -> Markup {
     }
 }
 
-fn render_computed_answers(form: &FormData) -> Markup {
+fn render_computed_answers(form: &FormData) -> Html {
     let computed = &askable_details()[STANDARD_DETAILS.len()..];
     let asks_for_computed = computed
         .iter()
@@ -228,7 +228,7 @@ fn render_computed_answers(form: &FormData) -> Markup {
 }
 
 /// Renders the choice of standard and custom details, with `computed` between them.
-fn render_details(form: &FormData, computed: Markup) -> Markup {
+fn render_details(form: &FormData, computed: Html) -> Html {
     let standard = &askable_details()[..STANDARD_DETAILS.len()];
     html! {
         (Card::new("page-ask-details")
@@ -240,7 +240,7 @@ fn render_details(form: &FormData, computed: Markup) -> Markup {
 }
 
 /// Renders the list of purposes, and the field for a reason in the company's own words.
-fn render_purpose(form: &FormData) -> Markup {
+fn render_purpose(form: &FormData) -> Html {
     let purposes = Select::new(
         "purpose",
         with_hint("page-asking-purpose", "page-asking-purpose-how"),
@@ -257,7 +257,7 @@ fn render_purpose(form: &FormData) -> Markup {
     html! { (purposes) (labelled_control("reason", &say("page-asking-reason"), reason)) }
 }
 
-fn render_custom_details(form: &FormData) -> Markup {
+fn render_custom_details(form: &FormData) -> Html {
     let is_filled_in = CUSTOM_INPUTS.iter().any(|(input, _)| form.has(input));
     html! {
         details.fold #own open[is_filled_in] {
@@ -285,7 +285,7 @@ fn render_custom_details(form: &FormData) -> Markup {
     }
 }
 
-fn render_detail_rows(form: &FormData, details: &[(String, Vec<String>)]) -> Markup {
+fn render_detail_rows(form: &FormData, details: &[(String, Vec<String>)]) -> Html {
     rows(
         details
             .iter()
@@ -311,7 +311,7 @@ fn detail_row(form: &FormData, name: &str, selectors: &[String]) -> Row {
 
 /// Renders the submitted answers as hidden inputs, for a screen that asks for a confirmation.
 #[must_use]
-pub fn hidden_answers(form: &FormData) -> Markup {
+pub fn hidden_answers(form: &FormData) -> Html {
     let carry_over = |name: &str| hidden_field(name, form.value(name));
     html! {
         @for (name, _) in askable_details() { (carry_over(&name)) }

@@ -3,12 +3,12 @@
 use allod_api::{GrantJson, PeerJson};
 use allod_protocol::step::command::{PeerState, UnconfirmedPurge};
 use itertools::Itertools;
-use maud::{Markup, Render};
+use maud::{Html, ToHtml};
 
 use super::parts::*;
 
 /// Renders a company's problems that do not stop the relationship.
-pub fn describe_concerns(peer: &PeerJson) -> Option<Markup> {
+pub fn describe_concerns(peer: &PeerJson) -> Option<Html> {
     // Keys change when both sides are online, so a customer's are old after any long absence.
     let mut concerns = peer.concerns.iter().collect_vec();
     concerns.retain(|concern| !locale().for_company || concern.id != "concern-old-keys");
@@ -19,12 +19,12 @@ pub fn describe_concerns(peer: &PeerJson) -> Option<Markup> {
     let mut sentences = concerns.iter().filter_map(|concern| {
         locale().terminal_line(msg!(concern.id, count = concern.count, peer = &peer.peer))
     });
-    Some(sentences.join(" ").render())
+    Some(sentences.join(" ").to_html())
 }
 
 /// Explains why the company has not confirmed a purge of one of these grants, unless it simply was
 /// not reached.
-pub fn describe_unconfirmed_purge(grants: &[GrantJson]) -> Option<Markup> {
+pub fn describe_unconfirmed_purge(grants: &[GrantJson]) -> Option<Html> {
     for grant in grants {
         let id = match grant.unconfirmed.as_ref().and_then(|reason| reason.known()) {
             Some(UnconfirmedPurge::Heard) => "purge-unconfirmed-heard",
@@ -33,14 +33,14 @@ pub fn describe_unconfirmed_purge(grants: &[GrantJson]) -> Option<Markup> {
             Some(UnconfirmedPurge::Undelivered) | None => continue,
         };
         let sentence = locale().terminal_line(msg!(id, peer = &grant.peer))?;
-        return Some(sentence.render());
+        return Some(sentence.to_html());
     }
     None
 }
 
 /// Describes a relationship that is frozen, paused, ended or not yet confirmed. For any other, it
 /// returns `otherwise`.
-pub fn describe_state(peer: &PeerJson, otherwise: Option<Markup>) -> Option<Markup> {
+pub fn describe_state(peer: &PeerJson, otherwise: Option<Html>) -> Option<Html> {
     let id = match peer.state.known() {
         Some(PeerState::Frozen) if !peer.doubts.is_empty() => return None,
         Some(PeerState::Frozen) => "page-company-frozen",

@@ -10,7 +10,7 @@ use axum::{
     http::{HeaderMap, Method, Uri, request::Parts},
     response::{IntoResponse, Redirect, Response},
 };
-use maud::Markup;
+use maud::Html;
 
 use super::{
     Page,
@@ -34,7 +34,7 @@ pub struct PageContext {
     /// The session's token, which each form must carry.
     pub token: String,
     /// The status message that the previous action left.
-    pub flash: Option<Markup>,
+    pub flash: Option<Html>,
     headers: HeaderMap,
     /// The address of this screen. For a submitted form, it is that of Today.
     pub current_uri: Uri,

@@ -8,7 +8,7 @@ use allod_api::{CustomerNameJson, KnownNameJson, PeerJson, ShowCustomerNames, Th
 use allod_messages::{customers, fields};
 use allod_protocol::peer::petname::strip_badges;
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{bdi, context::PageContext, marked, page_error::PageError, parts::*};
 
@@ -86,7 +86,7 @@ impl CustomerNames {
 
     /// Renders a customer. A lent name is marked, and always has the
     /// number beside it, since anybody can lend any name.
-    pub fn render(&self, customer: &impl Named) -> Markup {
+    pub fn render(&self, customer: &impl Named) -> Html {
         let number = bdi(&petname_text(customer));
         let Some(known) = self.find(customer.id()) else {
             return number;
@@ -97,7 +97,7 @@ impl CustomerNames {
     }
 
     /// Works like [`Self::render`], and puts a name that the customer chose in quotation marks.
-    pub fn render_who(&self, who: &CustomerNameJson) -> Markup {
+    pub fn render_who(&self, who: &CustomerNameJson) -> Html {
         if who.self_named {
             customers::name(&locale(), who)
         } else {
@@ -106,7 +106,7 @@ impl CustomerNames {
     }
 
     /// Renders the customer's initial, or an icon if they are only a number.
-    pub fn badge(&self, customer: &impl Named) -> Markup {
+    pub fn badge(&self, customer: &impl Named) -> Html {
         match self.find(customer.id()) {
             Some(known) => letter_badge(&known.name),
             None if customer.shown_number().is_some() => icon_badge(Tone::Plain, Icon::Person),
@@ -121,6 +121,6 @@ pub fn petname_text(peer: &impl Named) -> String {
 }
 
 /// Renders the tag of a customer whose short number another has too. It is empty for any other.
-pub fn shared_number_tag(who: &CustomerNameJson) -> Markup {
+pub fn shared_number_tag(who: &CustomerNameJson) -> Html {
     html! { @if who.shares_number { " " (tag(Tone::Ask, "customers-shared-number")) } }
 }

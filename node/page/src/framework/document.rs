@@ -5,7 +5,7 @@ use axum::{
     http::{StatusCode, header::CONTENT_TYPE},
     response::{IntoResponse, Response},
 };
-use maud::{DOCTYPE, Markup, PreEscaped, html};
+use maud::{DOCTYPE, Html, html};
 
 use super::parts::*;
 
@@ -22,7 +22,7 @@ pub fn html_document(
     status: StatusCode,
     title: impl Title,
     body_class: &str,
-    body: &Markup,
+    body: &Html,
 ) -> Response {
     let title = title.text();
     let page = html! {
@@ -52,9 +52,9 @@ pub fn html_document(
 
 /// Renders a screen without navigation, for the first visit, a locked node, or a visitor without a
 /// session.
-pub fn bare_screen(status: StatusCode, title: impl Title, content: &Markup) -> Response {
+pub fn bare_screen(status: StatusCode, title: impl Title, content: &Html) -> Response {
     let body = html! {
-        header.rail { span.brand { (PreEscaped(LOGO)) span { "Allod" } } }
+        header.rail { span.brand { (Html::from_already_escaped_const(LOGO)) span { "Allod" } } }
         main #page tabindex="-1" { (content) }
     };
     html_document(status, title, "sheet bare", &body)

@@ -3,7 +3,7 @@
 use std::sync::Mutex;
 
 use allod_protocol::back_office::staff::Role;
-use maud::Markup;
+use maud::Html;
 
 use super::{host::Visit, locked};
 
@@ -22,7 +22,7 @@ pub struct Employee {
     /// The token that each form must carry.
     pub token: String,
     /// The status message for the next screen.
-    pub flash: Mutex<Option<Markup>>,
+    pub flash: Mutex<Option<Html>>,
 }
 
 impl Employee {

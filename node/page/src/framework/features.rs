@@ -4,7 +4,7 @@
 use allod_api::{AskDetailJson, CompanyJson, LetterJson, PeerJson, RequestJson};
 use allod_protocol::model::time::Timestamp;
 use futures::future::BoxFuture;
-use maud::Markup;
+use maud::Html;
 
 use super::{
     Routes,
@@ -32,7 +32,7 @@ pub trait Features: Sync {
     fn addressees<'c>(&self, context: &'c PageContext) -> FeatureFuture<'c, Vec<(String, String)>>;
 
     /// Renders what the device adds at this point of a shared screen.
-    fn section<'c>(&self, _: &'c PageContext, _: Section<'c>) -> FeatureFuture<'c, Markup> {
+    fn section<'c>(&self, _: &'c PageContext, _: Section<'c>) -> FeatureFuture<'c, Html> {
         add_nothing()
     }
 
@@ -69,7 +69,7 @@ pub trait Features: Sync {
     }
 
     /// When the last backup was made, and the row of Settings for automatic ones.
-    fn backups<'c>(&self, _: &'c PageContext) -> FeatureFuture<'c, (Option<Timestamp>, Markup)> {
+    fn backups<'c>(&self, _: &'c PageContext) -> FeatureFuture<'c, (Option<Timestamp>, Html)> {
         add_nothing()
     }
 }
@@ -150,32 +150,32 @@ pub struct OtherCompanies {
     pub reported_peers: Vec<String>,
     /// How many lines the longest list in `cards` has on all its pages.
     pub line_count: usize,
-    pub cards: Markup,
+    pub cards: Html,
     /// Items for the header's menu.
-    pub menu_items: Markup,
+    pub menu_items: Html,
     /// The button that is offered if no company is listed.
-    pub empty_action: Markup,
+    pub empty_action: Html,
 }
 
 /// The added parts of a company's screen.
 #[derive(Default)]
 pub struct CompanySections {
-    pub notice: Markup,
+    pub notice: Html,
     /// Items for the header's menu.
-    pub menu_items: Markup,
+    pub menu_items: Html,
     /// Cards for the wide column, below what the company has.
-    pub main_cards: Markup,
+    pub main_cards: Html,
     /// Cards for the narrow column.
-    pub side_cards: Markup,
+    pub side_cards: Html,
     /// Disclosures for the last card.
-    pub folds: Markup,
+    pub folds: Html,
     /// The requests to it, also by letter and to the peers that were merged with it.
     pub requests: Vec<RequestJson>,
 }
 
 impl PageContext {
     /// Renders what this device adds at this point of a shared screen.
-    pub fn section<'c>(&'c self, section: Section<'c>) -> FeatureFuture<'c, Markup> {
+    pub fn section<'c>(&'c self, section: Section<'c>) -> FeatureFuture<'c, Html> {
         self.page.features().section(self, section)
     }
 

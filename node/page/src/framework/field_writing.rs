@@ -10,7 +10,7 @@ use allod_messages::{
 };
 use allod_protocol::model::value::Type;
 use jiff::civil::Date;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     context::PageContext,
@@ -26,7 +26,7 @@ const WITHHELD_SHOWN: usize = 10;
 
 /// Renders a confirmation such as "Saved. Clairval has the new one."
 #[must_use]
-pub fn render_saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Markup {
+pub fn render_saved(answer: &WrittenJson, fields: &[(String, &str)]) -> Html {
     let sentence = |id, shown| {
         let statuses = answer
             .deliveries
@@ -128,7 +128,7 @@ fn normalise_input(path: &str, text: &str) -> Result<String, &'static str> {
 }
 
 /// Says how each date was read whose day could be taken for its month, with a link to change it.
-pub fn ambiguous_date_notes(fields: &[(String, &str)]) -> Markup {
+pub fn ambiguous_date_notes(fields: &[(String, &str)]) -> Html {
     html! {
         @for (path, text) in fields {
             @if let Some(day) = read_ambiguous_date(path, text) {
@@ -170,13 +170,13 @@ fn correction_screen(
 
     let inputs = html! {
         @for (index, (path, value)) in fields.iter().enumerate() {
-            @let field = Field::text(path, label(path).render(), value);
+            @let field = Field::text(path, label(path).to_html(), value);
             (field.render_invalid_if(index == wrong_index))
         }
         (submit_or("page-try-again", return_path, "page-not-now"))
     };
     let content = html! {
-        (headline(title.render()))
+        (headline(title.to_html()))
         div #said role="alert" { (Notice::warning(html! { (reason) " " (say("page-trouble-safe")) })) }
         (context.form(Url::new("/set/again").with_param("then", return_path), inputs))
     };

@@ -1,13 +1,13 @@
 //! Shared form controls.
 
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 
 use super::{context::PageContext, form_data::FormData, parts::*};
 
 /// A field to type into.
 pub struct Field<'f> {
     pub name: &'f str,
-    pub label: Markup,
+    pub label: Html,
     /// The `type` attribute.
     pub input_type: &'f str,
     /// The `autocomplete` attribute.
@@ -95,12 +95,12 @@ impl<'f> Field<'f> {
 
     /// Renders the fields `p1` and `p2`, which
     /// [`FormData::new_passphrase`](super::FormData::new_passphrase) reads.
-    pub fn new_passphrase(label: impl Phrase, is_wrong: bool) -> Markup {
+    pub fn new_passphrase(label: impl Phrase, is_wrong: bool) -> Html {
         Self::new_passphrase_from(&FormData::default(), label, is_wrong)
     }
 
     /// Works like [`Self::new_passphrase`], and fills in what this form has sent.
-    pub fn new_passphrase_from(sent: &FormData, label: impl Phrase, is_wrong: bool) -> Markup {
+    pub fn new_passphrase_from(sent: &FormData, label: impl Phrase, is_wrong: bool) -> Html {
         let field = |name, label| Field {
             autocomplete: "new-password",
             value: sent.untrimmed(name),
@@ -117,7 +117,7 @@ impl<'f> Field<'f> {
 
     /// Renders the field. If it is wrong, it gets the focus and refers to the error message
     /// `#said`.
-    pub fn render_invalid_if(&self, is_wrong: bool) -> Markup {
+    pub fn render_invalid_if(&self, is_wrong: bool) -> Html {
         let input = html! {
             input type=(self.input_type) id=(self.name) name=(self.name) autocomplete=(self.autocomplete)
                 value=(self.value) placeholder=" " autofocus[is_wrong] aria-invalid=[is_wrong.then_some("true")]
@@ -127,9 +127,9 @@ impl<'f> Field<'f> {
     }
 }
 
-impl Render for Field<'_> {
-    fn render(&self) -> Markup {
-        self.render_invalid_if(false)
+impl ToHtml for Field<'_> {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(self.render_invalid_if(false));
     }
 }
 
@@ -166,23 +166,23 @@ impl<'t> TextArea<'t> {
     }
 }
 
-impl Render for TextArea<'_> {
-    fn render(&self) -> Markup {
+impl ToHtml for TextArea<'_> {
+    fn append_html_to(&self, output: &mut Output) {
         let Field {
             name, label, value, ..
         } = &self.field;
         let area = html! {
             textarea id=(name) name=(name) rows=[self.rows] maxlength=[self.max_length] { (value) }
         };
-        labelled_control(name, label, area)
+        output.push(labelled_control(name, label, area));
     }
 }
 
 /// A list to choose one value from.
 pub struct Select<'s> {
     name: &'s str,
-    label: Markup,
-    options: Vec<(String, Markup)>,
+    label: Html,
+    options: Vec<(String, Html)>,
     selected: Option<String>,
     is_required: bool,
 }
@@ -231,8 +231,8 @@ impl<'s> Select<'s> {
     }
 }
 
-impl Render for Select<'_> {
-    fn render(&self) -> Markup {
+impl ToHtml for Select<'_> {
+    fn append_html_to(&self, output: &mut Output) {
         let select = html! {
             select id=(self.name) name=(self.name) required[self.is_required] {
                 @for (value, text) in &self.options {
@@ -242,12 +242,12 @@ impl Render for Select<'_> {
                 }
             }
         };
-        labelled_control(self.name, &self.label, select)
+        output.push(labelled_control(self.name, &self.label, select));
     }
 }
 
 /// Renders a field. The label wraps the control with this `id`, so that the whole box takes a tap.
-pub fn labelled_control(id: &str, label: &Markup, control: Markup) -> Markup {
+pub fn labelled_control(id: &str, label: &Html, control: Html) -> Html {
     html! { label.field for=(id) { span { (label) } " " (control) } }
 }
 
@@ -294,7 +294,7 @@ impl<'c> Choice<'c> {
     }
 
     /// Renders the input with this label.
-    pub fn label(self, label: impl Phrase) -> Markup {
+    pub fn label(self, label: impl Phrase) -> Html {
         html! {
             label.choice for=(self.id) {
                 input type=(self.input_type) id=(self.id) name=(self.name) value=(self.value)
@@ -306,43 +306,43 @@ impl<'c> Choice<'c> {
 
     /// Renders it as a detail that can be lent, with its name above its value. In a `.asked`, the
     /// value is highlighted only while the box is ticked.
-    pub fn detail(self, name: impl Render, value: Markup) -> Markup {
+    pub fn detail(self, name: impl ToHtml, value: Html) -> Html {
         self.label(html! { span.hint { (name) } " " (value) })
     }
 
     /// Renders the input with a bold title and a hint as its label.
-    pub fn label_with_title(self, title: impl Phrase, hint: impl Phrase) -> Markup {
+    pub fn label_with_title(self, title: impl Phrase, hint: impl Phrase) -> Html {
         self.label(with_hint(bold(title), hint))
     }
 }
 
 impl PageContext {
     /// Renders a form of several parts.
-    pub fn form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
+    pub fn form(&self, action: impl AsRef<str>, content: Html) -> Html {
         self.form_with_class("stack", action.as_ref(), content)
     }
 
     /// Renders a form that is one part of a screen.
-    pub fn part_form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
+    pub fn part_form(&self, action: impl AsRef<str>, content: Html) -> Html {
         self.form_with_class("part", action.as_ref(), content)
     }
 
     /// Renders a form that is a row of buttons.
-    pub fn actions_form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
+    pub fn actions_form(&self, action: impl AsRef<str>, content: Html) -> Html {
         self.form_with_class("actions", action.as_ref(), content)
     }
 
-    fn form_with_class(&self, class: &str, action: &str, content: Markup) -> Markup {
+    fn form_with_class(&self, class: &str, action: &str, content: Html) -> Html {
         html! { form class=(class) method="post" action=(self.form_action(action)) { (content) } }
     }
 
     /// Renders a form that holds only hidden fields and a button, such as a [`row_button`].
-    pub fn post_form(&self, action: impl AsRef<str>, content: Markup) -> Markup {
+    pub fn post_form(&self, action: impl AsRef<str>, content: Html) -> Html {
         html! { form method="post" action=(self.form_action(action)) { (content) } }
     }
 
     /// Renders a form of one button as an item of a [`Menu`].
-    pub fn menu_button(&self, action: impl AsRef<str>, text: impl Phrase) -> Markup {
+    pub fn menu_button(&self, action: impl AsRef<str>, text: impl Phrase) -> Html {
         self.post_form(action, main_button(text))
     }
 
@@ -352,8 +352,8 @@ impl PageContext {
         summary: impl Phrase,
         action: impl AsRef<str>,
         button: impl Phrase,
-        fields: Markup,
-    ) -> Markup {
+        fields: Html,
+    ) -> Html {
         let form = self.part_form(action, html! { (fields) (secondary_submit(button)) });
         html! { details.fold { summary { (summary.markup()) } (form) } }
     }
@@ -367,7 +367,7 @@ impl PageContext {
         confirm_text: impl Phrase,
         cancel_path: impl AsRef<str>,
         cancel_text: impl Phrase,
-    ) -> Markup {
+    ) -> Html {
         let content = html! {
             @for (name, value) in hidden { (hidden_field(name, value)) }
             (submit_or(confirm_text, cancel_path, cancel_text))

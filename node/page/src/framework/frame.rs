@@ -12,7 +12,7 @@ use axum::{
     },
     response::{IntoResponse, Redirect, Response},
 };
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 
 use super::{
     context::{IDLE_MAX, PageContext},
@@ -106,12 +106,12 @@ impl Screen<'_> {
     }
 
     /// Renders the screen as the result of its function.
-    pub fn show(self, content: Markup) -> PageResult {
+    pub fn show(self, content: Html) -> PageResult {
         Ok(self.response(content))
     }
 
     /// Renders the screen: the navigation, the status message, and `content`.
-    pub fn response(self, content: Markup) -> Response {
+    pub fn response(self, content: Html) -> Response {
         let context = self.context;
         // The script shows this message when the node no longer answers.
         let stopped_id = if locale().in_demo {
@@ -143,7 +143,7 @@ impl Screen<'_> {
     }
 
     /// Renders the logo, the search, the places, and the button that signs out or locks.
-    fn rail(&self, tab: Tab) -> Markup {
+    fn rail(&self, tab: Tab) -> Html {
         let context = self.context;
         let current_tab = self.current_tab(tab);
         let tab_item = |tab: Tab| {
@@ -153,7 +153,7 @@ impl Screen<'_> {
             }
             html! { li { (nav_link(path, tab == current_tab, html! { (icon) span { (say(name)) } })) } }
         };
-        let lock_item = |action: &str, text: Markup| {
+        let lock_item = |action: &str, text: Html| {
             html! { li { (context.post_form(action, html! { button { (Icon::Lock) span { (text) } } })) } }
         };
 
@@ -178,7 +178,7 @@ impl Screen<'_> {
     }
 
     /// Renders the one search. A company's finds customers.
-    fn search(&self) -> Markup {
+    fn search(&self) -> Html {
         let context = self.context;
         let (path, label) = if context.is_company() {
             ("/customers", say_text("page-search-customers"))
@@ -214,8 +214,12 @@ impl Screen<'_> {
     }
 }
 
-fn home_link() -> Markup {
-    html! { a.brand href="/" aria-label=(say_text("page-home")) { (PreEscaped(LOGO)) span { "Allod" } } }
+fn home_link() -> Html {
+    html! {
+        a.brand href="/" aria-label=(say_text("page-home")) {
+            (Html::from_already_escaped_const(LOGO)) span { "Allod" }
+        }
+    }
 }
 
 impl PageContext {
@@ -438,13 +442,13 @@ pub fn redirect(path: impl AsRef<str>) -> Response {
 }
 
 /// A company's name as a link to its page.
-pub fn company_page_link(peer: &str) -> Markup {
+pub fn company_page_link(peer: &str) -> Html {
     name_link(company_path(peer), peer)
 }
 
 /// A peer's name within a sentence. It is a link only on a person's page, since a name does not
 /// reveal a customer's shard.
-pub fn peer_mention(peer: &str) -> Markup {
+pub fn peer_mention(peer: &str) -> Html {
     if locale().for_company {
         bdi(peer)
     } else {
@@ -453,13 +457,13 @@ pub fn peer_mention(peer: &str) -> Markup {
 }
 
 /// Renders the message `id` with the list of these peers and their number.
-pub fn say_about_peers(id: &str, peers: &[&str]) -> Markup {
+pub fn say_about_peers(id: &str, peers: &[&str]) -> Html {
     let names = join_short_list(peers.iter().map(|peer| peer_mention(peer)));
     say(msg!(id, peers = names, count = peers.len()))
 }
 
 /// The link back to a company's page.
-pub fn back_to_company(peer: &str) -> Markup {
+pub fn back_to_company(peer: &str) -> Html {
     back_link(company_path(peer), bdi(peer))
 }
 

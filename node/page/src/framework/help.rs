@@ -1,6 +1,6 @@
 //! The help page, which holds each caveat that changes no decision.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 use strum::{EnumIter, IntoEnumIterator};
 
 use super::{PageContext, PageResult, Routes, Tab, parts::*};
@@ -99,6 +99,6 @@ async fn help(context: PageContext) -> PageResult {
     })
 }
 
-fn render_cards(topics: &[Topic]) -> Markup {
+fn render_cards(topics: &[Topic]) -> Html {
     html! { @for topic in topics { (topic.card()) } }
 }

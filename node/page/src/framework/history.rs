@@ -10,12 +10,13 @@ use allod_api::{
     EntryDirection, EntryJson, EntryName, ReadLatest, ShowUseTotals, Text, Time, to_texts,
 };
 use allod_messages::{
+    HtmlExt,
     fields::{self, FieldGroup, as_strs},
     locale::{bdi, marked},
 };
 use allod_protocol::model::relay::ComputedAnswer;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     Routes,
@@ -41,7 +42,7 @@ pub fn routes() -> Routes {
 /// One line of the history.
 pub struct HistoryEvent {
     pub at: Time,
-    pub sentence: Markup,
+    pub sentence: Html,
     /// Set if the line reports a use, so that older reports can be merged into it.
     report: Option<UseReport>,
 }
@@ -49,7 +50,9 @@ pub struct HistoryEvent {
 impl HistoryEvent {
     /// Whether both say the same of one moment, as when two loans deliver one change of address.
     fn repeats(&self, other: &Self) -> bool {
-        self.report.is_none() && self.at == other.at && self.sentence.0 == other.sentence.0
+        self.report.is_none()
+            && self.at == other.at
+            && self.sentence.source() == other.sentence.source()
     }
 }
 
@@ -78,7 +81,7 @@ impl UseReport {
 
     /// Describes merged reports in one sentence. It gives no count, since one look can cause a
     /// report for each grant.
-    fn describe_merged(&self, first_at: Time, last_at: Time) -> Markup {
+    fn describe_merged(&self, first_at: Time, last_at: Time) -> Html {
         let id = if self.is_download {
             "page-happened-downloaded"
         } else if self.selectors.is_empty() {
@@ -115,7 +118,7 @@ fn bounded_union(first: &[String], second: &[String]) -> Vec<String> {
 }
 
 /// Says that a company stores these details in its own database.
-fn retained_sentence(peer: &str, selectors: &[impl AsRef<str>]) -> Markup {
+fn retained_sentence(peer: &str, selectors: &[impl AsRef<str>]) -> Html {
     say(msg!(
         "page-happened-kept",
         peer,
@@ -220,11 +223,11 @@ fn describe_merging_reports(entries: &[Arc<EntryJson>], limit: usize) -> Vec<His
 
 /// Renders what follows a report, which warns of unusual use and links to the company's chart. It
 /// is empty for a single report of usual use.
-async fn load_use_note(context: &PageContext, report: &UseReport) -> Result<Markup, PageError> {
+async fn load_use_note(context: &PageContext, report: &UseReport) -> Result<Html, PageError> {
     let totals = context.call(ShowUseTotals::new(&report.peer)).await?;
     let exceeded_count = totals.exceeded_usual_count();
     if exceeded_count.is_none() && report.since.is_none() {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
 
     Ok(html! {
@@ -404,9 +407,9 @@ fn message_id(entry: &EntryJson) -> Option<&'static str> {
 }
 
 /// Renders the message `id` with the facts of an entry about these selectors.
-fn main_sentence(id: &str, entry: &EntryJson, selectors: &[&str]) -> Markup {
+fn main_sentence(id: &str, entry: &EntryJson, selectors: &[&str]) -> Html {
     let purpose = match text_fact(entry, "purpose") {
-        "" => Markup::default(),
+        "" => Html::default(),
         purpose => fields::purpose(&locale(), purpose),
     };
 
@@ -422,7 +425,7 @@ fn main_sentence(id: &str, entry: &EntryJson, selectors: &[&str]) -> Markup {
 }
 
 /// Names the recipients that our grant allows, or that a company's purge did not reach.
-fn recipients_sentence(entry: &EntryJson) -> Option<Markup> {
+fn recipients_sentence(entry: &EntryJson) -> Option<Html> {
     let peer = &entry.peer;
     let names = text_fact(entry, "recipients");
     match (entry.summary_of.id.as_str(), Direction::from_entry(entry)) {
@@ -435,7 +438,7 @@ fn recipients_sentence(entry: &EntryJson) -> Option<Markup> {
 }
 
 /// Lists the details behind these selectors, in the wording that the message `id` needs.
-fn list_details_for(id: &str, selectors: &[&str]) -> Markup {
+fn list_details_for(id: &str, selectors: &[&str]) -> Html {
     if selectors.is_empty() {
         return say("log-unlisted");
     }
@@ -456,7 +459,7 @@ fn list_details_for(id: &str, selectors: &[&str]) -> Markup {
 }
 
 /// Lists the kinds of records that these selectors name.
-fn list_kinds(selectors: &[&str]) -> Markup {
+fn list_kinds(selectors: &[&str]) -> Html {
     let mut kinds = BTreeSet::new();
     for selector in selectors {
         let (kind, _, _) = fields::split_path(selector);
@@ -497,24 +500,24 @@ fn list_fact<'e>(entry: &'e EntryJson, name: &str) -> Vec<&'e str> {
 
 /// Lists details that a company holds, highlighted, such as "your address and your name".
 #[must_use]
-pub fn list_held_details(selectors: &[impl AsRef<str>]) -> Markup {
+pub fn list_held_details(selectors: &[impl AsRef<str>]) -> Html {
     list_groups(selectors, |group| marked(name_as_yours(group)))
 }
 
 /// Works like [`list_held_details`], without the highlight.
 #[must_use]
-pub fn list_own_details(selectors: &[impl AsRef<str>]) -> Markup {
+pub fn list_own_details(selectors: &[impl AsRef<str>]) -> Html {
     list_groups(selectors, name_as_yours)
 }
 
 /// Lists details of the other side by their labels, such as "Phone and Address".
 #[must_use]
-pub fn list_peer_details(selectors: &[impl AsRef<str>]) -> Markup {
+pub fn list_peer_details(selectors: &[impl AsRef<str>]) -> Html {
     list_groups(selectors, |group| bdi(&group.label))
 }
 
 /// Groups selectors, such as the three of an address, and lists the groups by `name_of`.
-fn list_groups(selectors: &[impl AsRef<str>], name_of: fn(&FieldGroup) -> Markup) -> Markup {
+fn list_groups(selectors: &[impl AsRef<str>], name_of: fn(&FieldGroup) -> Html) -> Html {
     let groups = fields::groups_of_selectors(&locale(), selectors);
     join_short_list(groups.iter().map(name_of))
 }
@@ -528,7 +531,7 @@ fn is_about_owner(group: &FieldGroup) -> bool {
 }
 
 /// Names a group of the reader's fields, such as "your address".
-fn name_as_yours(group: &FieldGroup) -> Markup {
+fn name_as_yours(group: &FieldGroup) -> Html {
     let computed = group
         .selectors
         .first()
@@ -544,14 +547,14 @@ fn name_as_yours(group: &FieldGroup) -> Markup {
     {
         say("order-recipients-name")
     } else if is_about_owner(group) {
-        fields::your_label(&locale(), &group.label).render()
+        fields::your_label(&locale(), &group.label).to_html()
     } else {
         bdi(&group.label)
     }
 }
 
 /// Names a group of a peer's fields, such as "their address".
-fn name_as_theirs(group: &FieldGroup) -> Markup {
+fn name_as_theirs(group: &FieldGroup) -> Html {
     if is_about_owner(group) {
         bdi(&fields::their_label(&locale(), &group.label))
     } else {
@@ -562,9 +565,9 @@ fn name_as_theirs(group: &FieldGroup) -> Markup {
 /// Renders the labels of the details that a company holds as [`marks`], and counts the rest of a
 /// long list.
 #[must_use]
-pub fn render_marks(selectors: &[impl AsRef<str>]) -> Markup {
+pub fn render_marks(selectors: &[impl AsRef<str>]) -> Html {
     let groups = fields::groups_of_selectors(&locale(), selectors);
-    let mut labels: Vec<Markup> = groups
+    let mut labels: Vec<Html> = groups
         .iter()
         .take(MARKS_SHOWN)
         .map(|group| bdi(&group.label))
@@ -577,7 +580,7 @@ pub fn render_marks(selectors: &[impl AsRef<str>]) -> Markup {
 
 /// Renders events as [`rows`], each with its time.
 #[must_use]
-pub fn render_events(events: &[HistoryEvent]) -> Markup {
+pub fn render_events(events: &[HistoryEvent]) -> Html {
     rows(events.iter().map(|event| {
         Row::plain(event.sentence.clone())
             .line(html! { time datetime=(event.at) { (locale().when(&event.at)) } })
@@ -613,7 +616,7 @@ impl HistoryPage {
 
     /// Returns a page of the entries whose sentence contains this lowercase text.
     fn search(entries: &[Arc<EntryJson>], text: &str, skipped: usize) -> Self {
-        let escaped = text.render().into_string();
+        let escaped = text.to_html().into_string();
         let matches: Vec<HistoryEvent> = newest_first(entries.iter().map(Arc::as_ref))
             .filter_map(describe_entry)
             .dedup_by(HistoryEvent::repeats)
@@ -660,9 +663,9 @@ async fn history_screen(context: PageContext, query: FormData) -> PageResult {
                 (secondary_button("label-filter"))
             }
         }
-        @if page.events.is_empty() { (card(empty_state(Icon::Clock, "page-happened-nothing", Markup::default()))) }
+        @if page.events.is_empty() { (card(empty_state(Icon::Clock, "page-happened-nothing", Html::default()))) }
         @for events in page.events.chunk_by(|event, next| month(event) == month(next)) {
-            (Card::new(capitalised(&month(&events[0])).render()).part(render_events(events)))
+            (Card::new(capitalised(&month(&events[0])).to_html()).part(render_events(events)))
         }
         (context.pager(page.line_count))
         @if is_search_partial { (footnote("page-happened-searched")) }
@@ -677,10 +680,10 @@ fn capitalised(text: &str) -> String {
 }
 
 /// Returns the text of a sentence in lowercase, still escaped.
-fn searchable_text(sentence: &Markup) -> String {
+fn searchable_text(sentence: &Html) -> String {
     // Texts are escaped, so splitting at angle brackets alternates between text and tags.
     sentence
-        .0
+        .source()
         .split(['<', '>'])
         .step_by(2)
         .collect::<String>()

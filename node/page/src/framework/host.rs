@@ -14,7 +14,7 @@ use allod_protocol::{
 };
 use axum::{body::Bytes, http::HeaderMap};
 use futures::future::BoxFuture;
-use maud::Markup;
+use maud::Html;
 use serde::Deserialize;
 use zeroize::Zeroizing;
 
@@ -36,7 +36,7 @@ pub trait Host: Any + Send + Sync {
     fn has_unlocked_session(&self, headers: &HeaderMap) -> bool;
 
     /// Stores a status message for the session's next screen.
-    fn set_flash(&self, headers: &HeaderMap, message: Markup);
+    fn set_flash(&self, headers: &HeaderMap, message: Html);
 
     /// Unlocks the session after the passphrase was accepted.
     fn unlock_session(&self, headers: &HeaderMap);
@@ -201,7 +201,7 @@ pub struct Visit {
     /// The token that each form must carry.
     pub token: String,
     /// The status message that the previous action left.
-    pub flash: Option<Markup>,
+    pub flash: Option<Html>,
     /// The session needs the passphrase before it sees anything.
     pub needs_passphrase: bool,
 }

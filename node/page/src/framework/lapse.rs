@@ -9,7 +9,7 @@ use allod_api::GrantJson;
 use allod_messages::locale::timestamp_of;
 use allod_protocol::model::time::Timestamp;
 use allod_text::time_text::now;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{context::PageContext, parts::*};
 
@@ -31,7 +31,7 @@ pub fn is_past(lapses: Option<Timestamp>) -> bool {
 }
 
 /// Renders the sentence with the day on which a loan lapses or lapsed. It is empty without one.
-pub fn line(lapses: Option<Timestamp>) -> Markup {
+pub fn line(lapses: Option<Timestamp>) -> Html {
     let id = if is_past(lapses) {
         "lapse-past"
     } else {
@@ -42,7 +42,7 @@ pub fn line(lapses: Option<Timestamp>) -> Markup {
 
 /// Works like [`line`] for a loan of the person's own. A computer renews its loans by itself, so it
 /// only speaks of a lapse that has happened.
-pub fn line_for_lender(context: &PageContext, lapses: Option<Timestamp>) -> Markup {
+pub fn line_for_lender(context: &PageContext, lapses: Option<Timestamp>) -> Html {
     html! { @if context.is_phone() || is_past(lapses) { (line(lapses)) } }
 }
 
@@ -52,12 +52,12 @@ pub fn is_near(lapses: Option<Timestamp>) -> bool {
 }
 
 /// Works like [`line`] for a customer's loan, whose lapse is only named once it [is near](is_near).
-pub fn line_for_company(lapses: Option<Timestamp>) -> Markup {
+pub fn line_for_company(lapses: Option<Timestamp>) -> Html {
     html! { @if is_near(lapses) { (line(lapses)) } }
 }
 
 /// Renders the tag "Lapsed" once this time has come.
-pub fn state_tag(lapses: Option<Timestamp>) -> Markup {
+pub fn state_tag(lapses: Option<Timestamp>) -> Html {
     html! { @if is_past(lapses) { (tag(Tone::Bad, "lapse-tag")) } }
 }
 

@@ -2,7 +2,7 @@
 
 use allod_api::{ListRelays, Url, addressee_id};
 use allod_messages::fields::split_path;
-use maud::Markup;
+use maud::Html;
 
 use super::{context::PageContext, page_error::PageError, parts::*};
 
@@ -34,10 +34,10 @@ const CUSTOMERS_TABS: [(&str, &str); 6] = [
 impl PageContext {
     /// Renders the tabs within Companies, or within Customers on a company's page. Its Messages and
     /// Requests are places of their own, and have none.
-    pub async fn companies_tabs(&self, current_path: &str) -> Result<Markup, PageError> {
+    pub async fn companies_tabs(&self, current_path: &str) -> Result<Html, PageError> {
         if self.is_company() {
             if matches!(current_path, "/messages" | "/requests") {
-                return Ok(Markup::default());
+                return Ok(Html::default());
             }
             return Ok(tabs("page-place-customers", current_path, CUSTOMERS_TABS));
         }

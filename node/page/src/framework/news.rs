@@ -10,8 +10,9 @@ use std::{cmp::Reverse, collections::HashMap, fmt::Display, time::Duration};
 use allod_api::{Items, Request, Url};
 use allod_client::{Client, ClientError, JsonRequest, PendingAnswer};
 use allod_finance::days_between;
+use allod_messages::HtmlExt;
 use jiff::{Span, civil::Date};
-use maud::{Markup, PreEscaped, Render, html};
+use maud::{Html, Output, ToHtml, html};
 use serde::de::DeserializeOwned;
 
 use super::{Page, context::PageContext, parts::*};
@@ -139,18 +140,18 @@ pub struct NewsItem {
     pub sender: Option<String>,
     /// Whether its sender has proved no site. The screen finds that out for all items together.
     pub is_unverified: bool,
-    pub(super) name: Markup,
-    pub(super) line: Markup,
+    pub(super) name: Html,
+    pub(super) line: Html,
     pub(super) is_dismissible: bool,
     pub(super) matter: Option<String>,
     /// What it adds to the row of its matter, if that is another item's.
-    pub(super) remark: Option<Markup>,
+    pub(super) remark: Option<Html>,
     /// Set if it is no row, but a figure above the list.
     pub(super) figure: Option<Figure>,
     icon: Icon,
-    tag: Option<(Tone, Markup)>,
-    action: Option<Markup>,
-    menu_items: Vec<Markup>,
+    tag: Option<(Tone, Html)>,
+    action: Option<Html>,
+    menu_items: Vec<Html>,
     deadline: Option<Date>,
     cents: u64,
     is_untrusted: bool,
@@ -189,7 +190,7 @@ impl NewsItem {
     pub fn figure(figure: Figure) -> Self {
         Self {
             figure: Some(figure),
-            ..Self::new(Rank::Ends, Markup::default(), "", Markup::default())
+            ..Self::new(Rank::Ends, Html::default(), "", Html::default())
         }
     }
 
@@ -278,7 +279,7 @@ impl NewsItem {
     }
 
     /// Adds a finished item to its menu, such as a [`NewsContext::menu_button`].
-    pub fn menu_item(mut self, item: Markup) -> Self {
+    pub fn menu_item(mut self, item: Html) -> Self {
         self.menu_items.push(item);
         self
     }
@@ -315,7 +316,7 @@ impl NewsItem {
     pub fn id(&self) -> String {
         let cause = match &self.cause {
             Some(cause) => cause.clone(),
-            None => format!("{} {}", self.name.0, self.line.0),
+            None => format!("{} {}", self.name.source(), self.line.source()),
         };
         let deadline = self.deadline.map(|day| day.to_string()).unwrap_or_default();
         let description = format!(
@@ -405,17 +406,17 @@ impl NewsItem {
     }
 
     /// Renders the line and the tag without links, for the menu of another item's row.
-    pub(super) fn summary(&self) -> Markup {
+    pub(super) fn summary(&self) -> Html {
         // Texts are escaped, so each of these can only be a tag.
-        let line = PreEscaped(
+        let line = Html::from_already_escaped(
             self.line
-                .0
+                .source()
                 .replace("<a ", "<span ")
                 .replace("</a>", "</span>"),
         );
         html! {
             span {
-                @if self.line.0.is_empty() { (self.name) } @else { (line) }
+                @if self.line.is_empty() { (self.name) } @else { (line) }
                 @if let Some((tone, state)) = &self.tag { " " (tag(*tone, state.clone())) }
             }
         }
@@ -428,26 +429,26 @@ impl NewsItem {
     }
 }
 
-impl Render for NewsItem {
-    fn render(&self) -> Markup {
-        self.row().menu(self.menu()).render()
+impl ToHtml for NewsItem {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(self.row().menu(self.menu()));
     }
 }
 
 /// Renders items as [`rows`], for a card outside Today.
-pub fn render_list(items: &[NewsItem]) -> Markup {
+pub fn render_list(items: &[NewsItem]) -> Html {
     rows(items)
 }
 
 /// What can be the action of a [`NewsItem`].
 pub trait RowControl {
     /// Renders the control for the row with this name, which a screen reader says with it.
-    fn render_for(self, name: &Markup) -> Markup;
+    fn render_for(self, name: &Html) -> Html;
 }
 
 /// Finished markup has named its row already.
-impl RowControl for Markup {
-    fn render_for(self, _: &Markup) -> Markup {
+impl RowControl for Html {
+    fn render_for(self, _: &Html) -> Html {
         self
     }
 }
@@ -455,11 +456,11 @@ impl RowControl for Markup {
 /// A form of one button, for [`NewsItem::action_control`].
 pub struct PostButton {
     action: String,
-    text: Markup,
+    text: Html,
 }
 
 impl RowControl for PostButton {
-    fn render_for(self, name: &Markup) -> Markup {
+    fn render_for(self, name: &Html) -> Html {
         html! { form method="post" action=(self.action) { (row_button(self.text, name)) } }
     }
 }
@@ -530,7 +531,7 @@ impl NewsContext {
     }
 
     /// Renders a form of one button for an item's menu.
-    pub fn menu_button(&self, action: impl AsRef<str>, text: impl Phrase) -> Markup {
+    pub fn menu_button(&self, action: impl AsRef<str>, text: impl Phrase) -> Html {
         html! { form method="post" action=(self.form_action(action)) { (main_button(text)) } }
     }
 
@@ -555,7 +556,7 @@ mod tests {
     }
 
     fn item(rank: Rank, link: &str) -> NewsItem {
-        NewsItem::new(rank, Markup::default(), link, Markup::default())
+        NewsItem::new(rank, Html::default(), link, Html::default())
     }
 
     #[test]
@@ -584,7 +585,8 @@ mod tests {
 
     #[test]
     fn an_id_follows_the_line_unless_there_is_a_cause_and_never_the_tag() {
-        let with_line = |line: &str| NewsItem::new(Rank::Due, html! { "Shop" }, "/", line.render());
+        let with_line =
+            |line: &str| NewsItem::new(Rank::Due, html! { "Shop" }, "/", line.to_html());
         let tagged = with_line("one").tag(Tone::Bad, html! { "Late" });
 
         assert_eq!(with_line("one").id(), tagged.id());

@@ -4,6 +4,7 @@ use std::{collections::BTreeMap, sync::Arc};
 
 use allod_api::{GrantJson, Url};
 use allod_messages::{
+    HtmlExt,
     fields::{is_home_line, is_only_for, source_of, split_path},
     locale::timestamp_of,
 };
@@ -12,7 +13,7 @@ use allod_protocol::{
     step::command::{GrantState, Mode},
 };
 use itertools::Itertools;
-use maud::Markup;
+use maud::Html;
 
 use super::{
     context::PageContext,
@@ -303,13 +304,13 @@ impl Holding {
     /// Says until when the company has these details. It gives one end only if all of them share it.
     /// After a lapse it says that instead.
     #[must_use]
-    pub fn render_end(&self) -> Markup {
+    pub fn render_end(&self) -> Html {
         if lapse::is_past(self.lapses) {
             return lapse::line(self.lapses);
         }
 
         let until = locale().until(self.first_end);
-        if until.0 == locale().until(self.last_end).0 {
+        if until.source() == locale().until(self.last_end).source() {
             until
         } else {
             say(msg!("page-until-some", until))

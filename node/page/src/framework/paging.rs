@@ -1,6 +1,6 @@
 //! Long lists, shown fifty lines at a time. The address says how many lines are skipped.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{context::PageContext, parts::*};
 
@@ -21,12 +21,12 @@ impl PageContext {
 
     /// Renders links to the pages before and after this one, in a list of at least `line_count`
     /// lines.
-    pub fn pager(&self, line_count: usize) -> Markup {
+    pub fn pager(&self, line_count: usize) -> Html {
         self.pager_with_size(line_count, LINES_PER_PAGE)
     }
 
     /// Works like [`Self::pager`], for pages of `page_size` lines.
-    pub fn pager_with_size(&self, line_count: usize, page_size: usize) -> Markup {
+    pub fn pager_with_size(&self, line_count: usize, page_size: usize) -> Html {
         let offset = self.page_offset();
         html! {
             @if offset > 0 || line_count > page_size {

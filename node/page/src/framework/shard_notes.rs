@@ -6,7 +6,7 @@ use axum::{
     http::Uri,
     response::{IntoResponse, Redirect, Response},
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     context::PageContext,
@@ -62,7 +62,7 @@ impl PageContext {
 
     /// Renders a title that gives a count. While a shard is missing, a count of zero may be wrong,
     /// so the title says that instead.
-    pub fn count_title(&self, count: usize, title: impl Phrase) -> Markup {
+    pub fn count_title(&self, count: usize, title: impl Phrase) -> Html {
         if count > 0 || self.have_all_shards_answered() {
             title.markup()
         } else {
@@ -71,7 +71,7 @@ impl PageContext {
     }
 
     /// Says that customers are left out, if a shard is missing.
-    pub(super) fn missing_shards_note(&self) -> Markup {
+    pub(super) fn missing_shards_note(&self) -> Html {
         let missing = self.client.missing().all();
         html! {
             @if !missing.is_empty() {
@@ -83,7 +83,7 @@ impl PageContext {
     }
 
     /// The sentence that names these shards for whoever can bring them back.
-    pub fn operator_hint(&self, shards: &[u8]) -> Markup {
+    pub fn operator_hint(&self, shards: &[u8]) -> Html {
         say(msg!(
             "page-shards-operator",
             count = shards.len(),
@@ -92,7 +92,7 @@ impl PageContext {
     }
 
     /// Says with this message that a screen covers one shard only, if there are others.
-    pub fn one_shard_note(&self, id: &str) -> Markup {
+    pub fn one_shard_note(&self, id: &str) -> Html {
         html! {
             @if let Some((own, _)) = self.page.host().shard_numbers_if_several() {
                 (footnote(msg!(id, shard = self.shard.unwrap_or(own))))
@@ -102,9 +102,9 @@ impl PageContext {
 
     /// Renders [`Self::one_shard_note`] for a screen that every shard has, with a link to each
     /// shard's.
-    pub fn shard_navigation(&self, id: &str, path: &str) -> Markup {
+    pub fn shard_navigation(&self, id: &str, path: &str) -> Html {
         let Some((own, all)) = self.page.host().shard_numbers_if_several() else {
-            return Markup::default();
+            return Html::default();
         };
 
         let current = self.shard.unwrap_or(own);

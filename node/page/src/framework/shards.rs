@@ -5,7 +5,8 @@
 //! Screens know nothing of this: the prefix is removed from a request before it is routed, and
 //! added to the links and redirects that lead to another such screen.
 
-use maud::{Markup, PreEscaped};
+use allod_messages::HtmlExt;
+use maud::Html;
 
 /// What stands before a shard's number in an address.
 pub const SHARD_PREFIX: &str = "/shard/";
@@ -63,14 +64,14 @@ pub fn address_on_shard(shard: Option<u8>, address: &str) -> String {
 /// Makes the links and forms of this markup lead to a shard. Quotation marks in a text are escaped,
 /// so that only our own attributes are found.
 #[must_use]
-pub fn rewrite_links_for_shard(shard: Option<u8>, markup: &Markup) -> Markup {
+pub fn rewrite_links_for_shard(shard: Option<u8>, markup: &Html) -> Html {
     if shard.is_none() {
         return markup.clone();
     }
 
     let mut rewritten = Vec::new();
     let mut is_address = false;
-    for piece in markup.0.split('"') {
+    for piece in markup.source().split('"') {
         if is_address && piece.starts_with('/') {
             rewritten.push(address_on_shard(shard, piece));
         } else {
@@ -81,7 +82,7 @@ pub fn rewrite_links_for_shard(shard: Option<u8>, markup: &Markup) -> Markup {
             .iter()
             .any(|attribute| piece.ends_with(attribute));
     }
-    PreEscaped(rewritten.join("\""))
+    Html::from_already_escaped(rewritten.join("\""))
 }
 
 #[cfg(test)]
@@ -103,6 +104,9 @@ mod tests {
             form action="/shard/2/set?token=t" { input value="/data/a"; } p { r#" href="/data/b""# }
             div data-refresh="/shard/2/customers/c-1/values" {}
         };
-        assert_eq!(rewrite_links_for_shard(Some(2), &markup).0, expected.0);
+        assert_eq!(
+            rewrite_links_for_shard(Some(2), &markup).source(),
+            expected.source()
+        );
     }
 }

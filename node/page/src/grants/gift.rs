@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use allod_api::{GiveBack, GrantJson, INVOICE_KIND, ShowGrant, Url};
 use allod_messages::fields::{kind_label, split_path};
 use allod_protocol::step::command::GrantState;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::framework::{
     Choice, FormData, PageContext, PageResult, Routes, company_path, list_peer_details, parts::*,
@@ -55,13 +55,13 @@ impl Holding {
 }
 
 /// The card of a company's page that lists its gifts and its running loans.
-pub fn held(context: &PageContext, grants: &[GrantJson]) -> Markup {
+pub fn held(context: &PageContext, grants: &[GrantJson]) -> Html {
     let shown = grants
         .iter()
         .filter(|grant| grant.is_gift() || is_active(grant));
     Card::new("page-gifts-title")
         .part(rows(shown.map(|grant| grant_row(context, grant))))
-        .render()
+        .to_html()
 }
 
 fn grant_row(context: &PageContext, grant: &GrantJson) -> Row {
@@ -72,7 +72,7 @@ fn grant_row(context: &PageContext, grant: &GrantJson) -> Row {
         .map(|selector| split_path(selector).0)
         .collect();
     let name = if grant.is_gift() && kinds.iter().eq([&INVOICE_KIND]) {
-        kind_label(&locale(), INVOICE_KIND).render()
+        kind_label(&locale(), INVOICE_KIND).to_html()
     } else {
         list_peer_details(&grant.selectors)
     };

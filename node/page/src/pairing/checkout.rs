@@ -8,7 +8,7 @@
 use allod_api::{OwnCheckInJson, PreviewJson};
 use allod_protocol::model::checkout::CheckoutState;
 use allod_text::address::Country;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::framework::{PageContext, PageResult, bdi, marked, parts::*, redirect};
 
@@ -21,8 +21,8 @@ pub fn is_from_checkout(link: &str) -> bool {
 pub(super) fn show_parcel_code(
     context: &PageContext,
     check_in: &OwnCheckInJson,
-    notices: Markup,
-    buttons: Markup,
+    notices: Html,
+    buttons: Html,
 ) -> PageResult {
     let code = check_in.parcel.as_deref().unwrap_or_default();
     let site = bold(bdi(check_in.site.as_deref().unwrap_or_default()));
@@ -47,35 +47,35 @@ pub(super) fn show_parcel_code(
         }
         (card(to_type))
         (notices)
-        (decision("order-finish", Markup::default(), buttons))
+        (decision("order-finish", Html::default(), buttons))
     })
 }
 
 /// Renders the button that leads back to the verified page, if its checkout has opened this preview.
-pub(super) fn back_to_type_button(preview: &PreviewJson) -> Option<Markup> {
+pub(super) fn back_to_type_button(preview: &PreviewJson) -> Option<Html> {
     let page = preview.checkout.as_ref()?.back_to_type.as_ref()?;
     Some(html! { a.button.second #no href=(page) data-leave { (say("order-type-it")) } })
 }
 
 /// Renders the button that leaves Allod by the browser's history, for want of a verified page.
-pub fn history_button() -> Markup {
+pub fn history_button() -> Html {
     html! { button.second #no type="button" data-back { (say("order-type-it")) } }
 }
 
 /// Renders the line that the script shows if [`history_button`] leads nowhere.
-pub fn other_tab_line() -> Markup {
+pub fn other_tab_line() -> Html {
     html! { p.centred #other-tab role="status" hidden { (say("order-other-tab")) } }
 }
 
 /// Says why an order can't use Allod, and offers the way back. `remedy` may be a further button.
-pub fn show_failure(context: &PageContext, why: impl Phrase, remedy: Markup) -> PageResult {
+pub fn show_failure(context: &PageContext, why: impl Phrase, remedy: Html) -> PageResult {
     context
         .sheet("order-failed")
         .bad_request_if(true)
         .show(html! {
             (heading("order-failed", "page-connect-nothing-lent"))
             div #failed role="alert" data-still { (Notice::warning(why)) }
-            (decision(Markup::default(), history_button(), remedy))
+            (decision(Html::default(), history_button(), remedy))
             (other_tab_line())
         })
 }

@@ -9,12 +9,12 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_messages::{
-    Message,
+    HtmlExt, Message,
     delivery::Progress,
     fields::{ME, group_fields},
 };
 use allod_protocol::step::command::{Delivery, GrantState, NodeKind, PeerState};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::checkout;
 use crate::{
@@ -43,12 +43,12 @@ pub(super) fn path(person: &str) -> String {
 }
 
 /// Renders the row of a company's page that leads to its receipt.
-pub fn row(context: &PageContext, company: &PeerJson) -> Markup {
+pub fn row(context: &PageContext, company: &PeerJson) -> Html {
     if context.is_company()
         || !company.kind.is(NodeKind::Company)
         || company.state == PeerState::Closed
     {
-        return Markup::default();
+        return Html::default();
     }
 
     let row = Row::new(link_to(path(&company.id), "page-receipt"))
@@ -58,7 +58,7 @@ pub fn row(context: &PageContext, company: &PeerJson) -> Markup {
 }
 
 /// Renders her number, which comes with the company's first answer.
-fn render_number(company: &PeerJson) -> Markup {
+fn render_number(company: &PeerJson) -> Html {
     html! {
         @if let Some(number) = company.number { (msg!("page-receipt-number", number = number.to_string())) }
     }
@@ -94,7 +94,7 @@ fn delivery_of(check_in: &OwnCheckInJson) -> Delivery {
 pub struct Loans {
     grants: Vec<GrantJson>,
     /// Its details with their values, the end, and who else gets them.
-    pub facts: Markup,
+    pub facts: Html,
     /// The person's name, while she lends it.
     name: Option<String>,
 }
@@ -223,7 +223,7 @@ impl Receipt<'_> {
 
     /// Renders the way out at a company that has lost her. With a verified site, that is only on
     /// the company's page.
-    fn reconnect_link(&self) -> Markup {
+    fn reconnect_link(&self) -> Html {
         let company = self.company;
         let path = peers::claims::reconnect_path(company);
         html! {
@@ -233,7 +233,7 @@ impl Receipt<'_> {
         }
     }
 
-    fn take_back_button(&self) -> Markup {
+    fn take_back_button(&self) -> Html {
         let take_back = revoke_path(&self.company.peer, &[]);
         html! { @if !self.loans.grants.is_empty() { (secondary_button_to(take_back, "page-take-back")) } }
     }
@@ -268,13 +268,13 @@ impl Receipt<'_> {
             @if let Some(obstacle) = self.obstacle() { (obstacle) }
             (self.reconnect_link())
             (context.section(Section::OnReceipt(self.company)).await?)
-            (decision(Markup::default(), self.take_back_button(), done_button()))
+            (decision(Html::default(), self.take_back_button(), done_button()))
         })
     }
 
     /// Renders what she shows at the counter. Only an invitation has words, which the company
     /// compares before it links an account.
-    fn render_cover(&self, title: &Message, is_relayed: bool) -> Markup {
+    fn render_cover(&self, title: &Message, is_relayed: bool) -> Html {
         let status = html! {
             @if is_relayed {
                 (say("page-receipt-relayed"))
@@ -292,7 +292,7 @@ impl Receipt<'_> {
             div.cover #receipt {
                 span.badge data-wait[is_relayed] { @if is_relayed { (Icon::Clock) } @else { (Icon::Check) } }
                 div role="status" { h1 { (title) } p.soft { (status) } }
-                @if !who.0.is_empty() { div { p.hint { (say("page-receipt-show")) } p.value { (who) } } }
+                @if !who.is_empty() { div { p.hint { (say("page-receipt-show")) } p.value { (who) } } }
                 @if !words.is_empty() { (word_list(words)) }
             }
         }
@@ -311,7 +311,7 @@ impl Receipt<'_> {
             @if let Some(obstacle) = obstacle { (obstacle) }
             (card(html! { (to) (self.loans.facts) }))
             (self.reconnect_link())
-            (decision(Markup::default(), self.take_back_button(), today_button()))
+            (decision(Html::default(), self.take_back_button(), today_button()))
         })
     }
 
@@ -326,7 +326,7 @@ impl Receipt<'_> {
             @if let Some(ask) = &check_in.ask { (secondary_button_to(ask_path(&ask.ask), "label-review")) }
         };
 
-        let buttons = decision(Markup::default(), review, done_button());
+        let buttons = decision(Html::default(), review, done_button());
         self.show_state("page-receipt-not-lent-yet", Icon::Clock, line, buttons)
     }
 
@@ -339,7 +339,7 @@ impl Receipt<'_> {
         self.context.sheet("page-receipt-unanswered").show(html! {
             div #outcome role="status" { (header) }
             (card(&self.loans.facts))
-            (decision(Markup::default(), self.take_back_button(), scan))
+            (decision(Html::default(), self.take_back_button(), scan))
         })
     }
 
@@ -363,12 +363,12 @@ impl Receipt<'_> {
             }
             _ => (Icon::Check, say(self.about_company("page-receipt-heard"))),
         };
-        let buttons = decision(Markup::default(), self.take_back_button(), done_button());
+        let buttons = decision(Html::default(), self.take_back_button(), done_button());
         self.show_state("page-taken-title", icon, line, buttons)
     }
 
     fn show_ended(&self, (title, line): (&'static str, &'static str)) -> PageResult {
-        let buttons = decision(Markup::default(), self.take_back_button(), done_button());
+        let buttons = decision(Html::default(), self.take_back_button(), done_button());
         self.show_state(
             title,
             Icon::TakeBack,
@@ -378,13 +378,7 @@ impl Receipt<'_> {
     }
 
     /// Shows a check-in that lends nothing at present, above what the company has by other loans.
-    fn show_state(
-        &self,
-        title: &'static str,
-        icon: Icon,
-        line: Markup,
-        buttons: Markup,
-    ) -> PageResult {
+    fn show_state(&self, title: &'static str, icon: Icon, line: Html, buttons: Html) -> PageResult {
         let header = PageHeader::new(title)
             .badge(icon_badge(Tone::Plain, icon))
             .line(line);
@@ -396,15 +390,15 @@ impl Receipt<'_> {
     }
 }
 
-fn keep_open() -> Markup {
+fn keep_open() -> Html {
     html! { (bold("page-unsent-open")) " " (say("page-unsent-how")) }
 }
 
-fn done_button() -> Markup {
+fn done_button() -> Html {
     button_to("/", "page-taken-done")
 }
 
-fn today_button() -> Markup {
+fn today_button() -> Html {
     secondary_button_to("/", "page-back-today")
 }
 

@@ -14,7 +14,7 @@ use allod_api::{
 };
 use allod_messages::Message;
 use allod_protocol::step::command::PeerState;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use self::order_sheet::OrderSheet;
 use super::{checkout, receipt};
@@ -114,7 +114,7 @@ impl Sheet {
     }
 
     /// Says what is known about who asks.
-    fn render_identity(&self) -> Markup {
+    fn render_identity(&self) -> Html {
         let site = self.preview.domain.as_ref();
         let is_denied = site.is_some_and(|site| site.state == DomainState::Denied);
         match &self.company {
@@ -126,7 +126,7 @@ impl Sheet {
     }
 
     /// Renders what holds up a known company's loans.
-    fn render_notices(&self, context: &PageContext) -> Markup {
+    fn render_notices(&self, context: &PageContext) -> Html {
         let doubt = self.company.as_ref().and_then(|company| {
             resume::waiting_notice(company)
                 .or_else(|| peers::doubt_notice(context, company, peers::Place::BesideLoan))
@@ -144,9 +144,9 @@ impl Sheet {
     }
 
     /// Renders the box with which she says that an invitation's account is hers.
-    fn render_account_choice(&self) -> Markup {
+    fn render_account_choice(&self) -> Html {
         if self.preview.account.is_none() {
-            return Markup::default();
+            return Html::default();
         }
         let risk = msg!("check-in-link-risk", peer = &self.preview.name);
         Choice::checkbox(OWN_ACCOUNT, OWN_ACCOUNT, "yes")
@@ -166,7 +166,7 @@ impl Sheet {
 }
 
 /// Renders the site that a company which is not connected has proved, or that it has proved none.
-pub fn render_stranger(preview: &PreviewJson) -> Markup {
+pub fn render_stranger(preview: &PreviewJson) -> Html {
     let site = preview.domain.as_ref();
     site.and_then(domain::render_check).unwrap_or_else(|| {
         html! { (unverified_tag()) @if !preview.invitation { " " (say("page-ask-by-code")) } }
@@ -273,7 +273,7 @@ fn is_newcomer(context: &PageContext) -> bool {
     context.is_phone() && context.phone().is_only_looking()
 }
 
-fn render_welcome(context: &PageContext) -> Markup {
+fn render_welcome(context: &PageContext) -> Html {
     html! {
         @if is_newcomer(context) {
             p.hint.centred #welcome { (say("phone-welcome-line")) br; (say("phone-scan-there")) }
@@ -283,9 +283,9 @@ fn render_welcome(context: &PageContext) -> Markup {
 
 /// Names the app's host and the relays, unless the screen before has just done so. Each that is new
 /// to her comes with what it can see.
-fn render_carriers(context: &PageContext, preview: &PreviewJson) -> Markup {
+fn render_carriers(context: &PageContext, preview: &PreviewJson) -> Html {
     if !context.is_phone() || context.query.has("agreed") {
-        return Markup::default();
+        return Html::default();
     }
 
     let host = context.phone().browser().host;
@@ -310,9 +310,9 @@ fn render_carriers(context: &PageContext, preview: &PreviewJson) -> Markup {
 }
 
 /// Says more about a relay that is new to her.
-fn render_relay_help(preview: &PreviewJson) -> Markup {
+fn render_relay_help(preview: &PreviewJson) -> Html {
     if preview.new_relays.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
 
     let more = html! {
@@ -331,7 +331,7 @@ async fn show_arrival(context: &PageContext, sheet: &Sheet) -> PageResult {
         // The line beside her box says what a link does.
         (_, Some(_)) => (
             "page-check-in-here-title",
-            Markup::default(),
+            Html::default(),
             "label-say-no",
             "page-check-in-link",
         ),
@@ -423,7 +423,7 @@ async fn ask_for_order_again(
     mut context: PageContext,
     id: &str,
     sent: &FormData,
-    mistake: Markup,
+    mistake: Html,
 ) -> PageResult {
     context.flash = Some(mistake);
     let sheet = Sheet::load(&context, id).await?;

@@ -9,7 +9,7 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_protocol::{model::refusal::Code, peer::pairing::invitation::parse_scanned};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     Aim, accept, refuse, relays_question, render_code_form,
@@ -92,7 +92,7 @@ async fn connect_question(
             render_stranger(preview),
             preview.namesake.as_ref(),
         ),
-        None => ("page-invitation-title".into(), Markup::default(), None),
+        None => ("page-invitation-title".into(), Html::default(), None),
     };
 
     let no = secondary_button_to("/", "page-not-now");

@@ -2,7 +2,7 @@
 //! it is the peer, and whether to connect again to a company that no longer answers.
 
 use allod_api::{AcceptBackup, DeclineBackup, DoubtJson, ForgetPeer, PeerJson};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::framework::{
     Field, FormData, PageContext, PageResult, Routes, company_path, customer_names::petname_text,
@@ -58,7 +58,7 @@ async fn claim_sheet(context: PageContext, name: String) -> PageResult {
 
 /// Renders the claim's words to compare, or the field for them if the claim is contested. Words that
 /// are only shown never count as typed, since the claim may be contested before she answers.
-fn render_words_part(claim: &DoubtJson, name: &str) -> Markup {
+fn render_words_part(claim: &DoubtJson, name: &str) -> Html {
     if claim.words.is_empty() {
         return html! {
             (paragraph(say_about("page-claim-ask-words", name)))

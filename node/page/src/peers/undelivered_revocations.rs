@@ -10,7 +10,7 @@ use allod_client::ClientError;
 use allod_messages::{connect, delivery::Progress};
 use allod_protocol::step::command::DeliveryObstacle;
 use allod_text::time_text;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::framework::{
     LINES_PER_PAGE, NewsContext, NewsItem, Rank, bdi, company_path, list_held_details,
@@ -28,7 +28,7 @@ pub fn moved_path(peer: &str) -> Url {
 }
 
 /// Renders the tag for lists, if a revocation has not reached the peer.
-pub fn state_tag(peer: &PeerJson) -> Option<Markup> {
+pub fn state_tag(peer: &PeerJson) -> Option<Html> {
     peer.undelivered
         .as_ref()
         .map(|_| tag(Tone::Ask, "label-taking-back"))
@@ -71,7 +71,7 @@ pub fn notice(peer: &PeerJson) -> Option<Notice> {
 }
 
 /// Says why the peer's relays and addresses were not reached. Each sentence begins with a space.
-pub fn describe_failed_paths(peer: &PeerJson) -> Markup {
+pub fn describe_failed_paths(peer: &PeerJson) -> Html {
     html! {
         @for path in connect::worth_naming(&peer.failed_paths) {
             " " (say(connect::failed_path_message(path)))
@@ -143,7 +143,7 @@ fn copy_access(undelivered: &UndeliveredRevocationsJson) -> CopyAccess {
 }
 
 /// Lists what was taken back, highlighted while the peer can still read it.
-fn list_revoked_details(undelivered: &UndeliveredRevocationsJson) -> Markup {
+fn list_revoked_details(undelivered: &UndeliveredRevocationsJson) -> Html {
     if undelivered.everything {
         say("revoke-anything")
     } else if copy_access(undelivered) == CopyAccess::Over {
@@ -154,7 +154,7 @@ fn list_revoked_details(undelivered: &UndeliveredRevocationsJson) -> Markup {
 }
 
 /// Says how far the revocation has come.
-fn describe_delivery(peer: &PeerJson, undelivered: &UndeliveredRevocationsJson) -> Markup {
+fn describe_delivery(peer: &PeerJson, undelivered: &UndeliveredRevocationsJson) -> Html {
     let progress = Progress::from_undelivered(undelivered).with_peer_state(peer);
     if progress.is_unreached() {
         let since = locale().since(undelivered.since.0);
@@ -165,7 +165,7 @@ fn describe_delivery(peer: &PeerJson, undelivered: &UndeliveredRevocationsJson) 
 }
 
 /// Says how long the peer can read its copy.
-fn describe_access(undelivered: &UndeliveredRevocationsJson) -> Markup {
+fn describe_access(undelivered: &UndeliveredRevocationsJson) -> Html {
     let until = locale().until(timestamp_of(&undelivered.readable_until));
     let reading = copy_access(undelivered).as_str().to_owned();
     say(msg!("page-undelivered-line", until, reading))

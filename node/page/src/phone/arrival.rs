@@ -4,7 +4,7 @@
 //! app that such a code has opened does not ask for the code of a move.
 
 use axum::{extract::Multipart, http::StatusCode, response::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     framework::{
@@ -30,9 +30,9 @@ pub fn routes() -> Routes {
 
 /// Renders what the first screen has for somebody who has Allod elsewhere. An iPhone's installed
 /// app shares nothing with Safari, so there the field itself is shown.
-pub fn on_welcome(context: &PageContext) -> Markup {
+pub fn on_welcome(context: &PageContext) -> Html {
     if !context.phone().browser().is_iphone_app {
-        return Markup::default();
+        return Html::default();
     }
 
     let fields = html! {
@@ -59,10 +59,10 @@ async fn screen(context: &PageContext, form: &ArrivalForm) -> Response {
     }
 
     if !form.wants_key(context) {
-        return form.screen(context, None, Markup::default());
+        return form.screen(context, None, Html::default());
     }
     match context.phone().move_key().await {
-        Ok(key) => form.screen(context, Some(&key), Markup::default()),
+        Ok(key) => form.screen(context, Some(&key), Html::default()),
         Err(failure) => context.redirect_with_message(HERE, why_failed(failure)),
     }
 }

@@ -18,7 +18,7 @@ use allod_messages::{
 };
 use allod_text::untrusted::plain_lines;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     domain::identity,
@@ -66,7 +66,7 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let mut items = Vec::from_iter(shown.iter().map(|bill| bill_item(reader, bill)));
     if shown.len() < bills.len() {
         let name = msg!("documents-news-more", count = bills.len() - shown.len());
-        items.push(NewsItem::new(Rank::NewBill, name, HERE, Markup::default()));
+        items.push(NewsItem::new(Rank::NewBill, name, HERE, Html::default()));
     }
     Ok(items)
 }
@@ -122,7 +122,7 @@ async fn list_screen(context: PageContext) -> PageResult {
         .part(rows(context.current_page(&bills).iter().map(invoices::row)))
         .footer(context.pager(bills.len()));
     if bills.is_empty() {
-        list = list.part(empty_state(Icon::Bill, "invoices-none", Markup::default()));
+        list = list.part(empty_state(Icon::Bill, "invoices-none", Html::default()));
     }
 
     context
@@ -201,7 +201,7 @@ pub async fn screen_of(context: &PageContext, record: &str) -> Result<Option<Url
 
 /// Says that a bill repeats a number or names another account, and what its sender added after
 /// delivering it.
-fn render_notices(bill: &InvoiceJson) -> Markup {
+fn render_notices(bill: &InvoiceJson) -> Html {
     let locale = locale();
     let labels = bill.added_later.iter();
     let added = labels
@@ -218,7 +218,7 @@ fn render_notices(bill: &InvoiceJson) -> Markup {
     }
 }
 
-fn render_figures(bill: &InvoiceJson) -> Markup {
+fn render_figures(bill: &InvoiceJson) -> Html {
     let (label, amount) = match bill.state {
         InvoiceState::Due => ("page-label-invoice-payable", &bill.left),
         InvoiceState::Credit => ("documents-tag-credit", &bill.left),
@@ -231,7 +231,7 @@ fn render_figures(bill: &InvoiceJson) -> Markup {
     figures(amount.into_iter().chain(due))
 }
 
-fn render_facts(bill: &InvoiceJson) -> Markup {
+fn render_facts(bill: &InvoiceJson) -> Html {
     let is_open = matches!(bill.state, InvoiceState::Due | InvoiceState::Credit);
     let mut total = String::new();
     if is_open && bill.total != bill.left {
@@ -252,13 +252,13 @@ fn render_facts(bill: &InvoiceJson) -> Markup {
     ];
     facts(html! {
         @for (name, value) in values.into_iter().filter(|(_, value)| !value.is_empty()) {
-            (fact(field_label(&locale(), INVOICE_KIND, name).render(), bdi(value)))
+            (fact(field_label(&locale(), INVOICE_KIND, name).to_html(), bdi(value)))
         }
     })
 }
 
 /// Loads a bill's lines and its note, in the company's own words.
-async fn load_text(context: &PageContext, bill: &InvoiceJson) -> Result<Markup, PageError> {
+async fn load_text(context: &PageContext, bill: &InvoiceJson) -> Result<Html, PageError> {
     let mut lines = Vec::new();
     for name in ["lines", "text"] {
         let path = format!("{}/{name}", record_of(bill));
@@ -276,7 +276,7 @@ async fn load_text(context: &PageContext, bill: &InvoiceJson) -> Result<Markup, 
     )
 }
 
-fn render_download(bill: &InvoiceJson) -> Markup {
+fn render_download(bill: &InvoiceJson) -> Html {
     let text = if bill.file_name.ends_with(".pdf") {
         "invoices-save-pdf"
     } else {
@@ -287,20 +287,20 @@ fn render_download(bill: &InvoiceJson) -> Markup {
     }
 }
 
-fn render_paid_form(context: &PageContext, bill: &InvoiceJson) -> Markup {
+fn render_paid_form(context: &PageContext, bill: &InvoiceJson) -> Html {
     let controls = match bill.state {
         InvoiceState::Due => submit("documents-mark-paid"),
         InvoiceState::Credit | InvoiceState::Repeated => secondary_submit("documents-mark-settled"),
         InvoiceState::Paid => {
             html! { (hidden_field("undo", "yes")) (secondary_submit("documents-mark-unpaid")) }
         }
-        InvoiceState::Replaced | InvoiceState::Settled => return Markup::default(),
+        InvoiceState::Replaced | InvoiceState::Settled => return Html::default(),
     };
     context.form(path(&bill.invoice).segment("paid"), controls)
 }
 
 /// Asks, once for each company, whether the person accepts its bills.
-fn render_question(context: &PageContext, bill: &InvoiceJson) -> Markup {
+fn render_question(context: &PageContext, bill: &InvoiceJson) -> Html {
     let no = value_button("answer", "no", "label-say-no");
     let yes = html! { button name="answer" value="yes" { (say("page-gifts-yes")) } };
     let question = decision(say_about("invoices-accept", &bill.peer), no, yes);

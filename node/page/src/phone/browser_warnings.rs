@@ -7,7 +7,7 @@ use allod_messages::delivery::Progress;
 use allod_protocol::step::command::{Delivery, GrantState};
 use allod_text::sender_names;
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     framework::{PageContext, PageError, bdi, parts::*},
@@ -15,7 +15,7 @@ use crate::{
 };
 
 /// Says who can change the app.
-pub fn trust(context: &PageContext) -> Markup {
+pub fn trust(context: &PageContext) -> Html {
     let row = Row::new(bdi(&context.phone().browser().host))
         .badge(icon_badge(Tone::Plain, Icon::Phone))
         .line("phone-trust");
@@ -23,7 +23,7 @@ pub fn trust(context: &PageContext) -> Markup {
 }
 
 /// Warns if the app comes from the domain of one of these URLs, addresses or names.
-pub fn shared_domain(context: &PageContext, others: &[String]) -> Markup {
+pub fn shared_domain(context: &PageContext, others: &[String]) -> Html {
     let host = context.phone().browser().host;
     html! {
         @if others.iter().any(|other| is_same_domain(&host, other)) {
@@ -42,19 +42,19 @@ fn is_same_domain(host: &str, other: &str) -> bool {
 }
 
 /// Warns if the app shares its domain with one of the company's `hosts`.
-pub async fn before_lending(context: &PageContext, hosts: &[String]) -> Result<Markup, PageError> {
+pub async fn before_lending(context: &PageContext, hosts: &[String]) -> Result<Html, PageError> {
     Ok(shared_domain(context, hosts))
 }
 
 /// Offers a backup while a loan to this company is in none.
-pub async fn on_receipt(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
+pub async fn on_receipt(context: &PageContext, peer: &PeerJson) -> Result<Html, PageError> {
     let mut loans = context.load_given_grants(Some(&peer.id)).await?;
     loans.retain(|loan| loan.state == GrantState::Active);
     backup_notice(context, &loans).await
 }
 
 /// Offers a backup if one of these loans is in none.
-async fn backup_notice(context: &PageContext, loans: &[GrantJson]) -> Result<Markup, PageError> {
+async fn backup_notice(context: &PageContext, loans: &[GrantJson]) -> Result<Html, PageError> {
     let has_no_relay_backup =
         context.call(ShowRelayBackup::new()).await?.state == RelayBackupState::Off;
     let has_loan_to_lose = loans
@@ -71,7 +71,7 @@ async fn backup_notice(context: &PageContext, loans: &[GrantJson]) -> Result<Mar
 }
 
 /// Says which loans are not sent yet, and offers a backup once there is something to lose.
-pub async fn on_today(context: &PageContext) -> Result<Markup, PageError> {
+pub async fn on_today(context: &PageContext) -> Result<Html, PageError> {
     let mut loans = context.load_given_grants(None).await?;
     loans.retain(|loan| loan.state == GrantState::Active);
     let is_unsent = |loan: &&GrantJson| {

@@ -3,7 +3,7 @@
 //! An iPhone keeps a tab's storage apart from the installed app's, and notifies only the latter. So
 //! its tab offers to move the home there, as to a new phone.
 
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::framework::{
     BrowserInfo, FormData, Notifications, PageContext, PageResult, RELOCATION_PATH, Routes,
@@ -17,7 +17,7 @@ pub fn routes() -> Routes {
 }
 
 /// The line on a receipt, for as long as there is something to offer.
-pub fn offer(context: &PageContext) -> Markup {
+pub fn offer(context: &PageContext) -> Html {
     let browser = context.phone().browser();
     let notifications = context.phone().notifications();
     let can_notify = notifications == Notifications::Off;
@@ -41,14 +41,14 @@ pub fn offer(context: &PageContext) -> Markup {
 }
 
 /// Tells an iPhone's tab, before she lends, what it will do with her data.
-pub fn before_lending(context: &PageContext) -> Markup {
+pub fn before_lending(context: &PageContext) -> Html {
     html! { @if context.phone().browser().is_iphone_tab { (footnote("install-iphone-before")) } }
 }
 
 /// The row in Settings. An iPhone's tab has only that of the move.
-pub fn setting(context: &PageContext) -> Markup {
+pub fn setting(context: &PageContext) -> Html {
     if context.phone().browser().is_iphone_tab {
-        return Markup::default();
+        return Html::default();
     }
 
     let row =
@@ -74,9 +74,9 @@ async fn show(context: PageContext) -> PageResult {
     })
 }
 
-fn render_installing(browser: &BrowserInfo) -> Markup {
+fn render_installing(browser: &BrowserInfo) -> Html {
     if browser.is_installed {
-        return Markup::default();
+        return Html::default();
     }
 
     let row = Row::new("install-icon").badge(icon_badge(Tone::Plain, Icon::Phone));
@@ -89,7 +89,7 @@ fn render_installing(browser: &BrowserInfo) -> Markup {
     }]))
 }
 
-fn render_notifications(context: &PageContext) -> Markup {
+fn render_notifications(context: &PageContext) -> Html {
     let who_learns = card(rows([
         Row::new("install-you").line("install-you-see"),
         Row::new("install-maker").line("install-maker-learns"),
@@ -97,13 +97,13 @@ fn render_notifications(context: &PageContext) -> Markup {
     ]));
 
     match context.phone().notifications() {
-        Notifications::Unsupported => Notice::new(Icon::Message, "install-unsupported").render(),
-        Notifications::Blocked => Notice::new(Icon::Message, "install-blocked").render(),
+        Notifications::Unsupported => Notice::new(Icon::Message, "install-unsupported").to_html(),
+        Notifications::Blocked => Notice::new(Icon::Message, "install-blocked").to_html(),
         Notifications::Off => {
             // The shell asks the browser's permission, which needs the tap itself.
             let yes = html! { button #notify name="notify" value="yes" data-notify { (say("install-notify")) } };
             let no = secondary_button_to("/", "page-not-now");
-            html! { (who_learns) (context.form(HERE, decision(Markup::default(), no, yes))) }
+            html! { (who_learns) (context.form(HERE, decision(Html::default(), no, yes))) }
         }
         Notifications::On => {
             let silent = context.phone().silent_relays();

@@ -9,7 +9,7 @@ use allod_core::restore::UnlockedBackup;
 use allod_crypto::ProtectionKind;
 use allod_protocol::model::limits::RELAYS_MAX;
 use axum::{extract::Multipart, http::StatusCode, response::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     framework::{
@@ -72,7 +72,7 @@ async fn restore_home(
     context: &PageContext,
     form: &SheetForm,
     keeps_backing_up: bool,
-) -> Result<Markup, Markup> {
+) -> Result<Html, Html> {
     let found = form.find_backup(context).await?;
     let backup =
         UnlockedBackup::new(found.backup, found.origin, &found.sheet.words).map_err(why_failed)?;
@@ -107,7 +107,7 @@ async fn back_up_at(context: &PageContext, relays: &[String]) -> bool {
 }
 
 /// Renders the card of Settings that leads to a restore or to an empty Allod.
-pub fn setting(context: &PageContext) -> Markup {
+pub fn setting(context: &PageContext) -> Html {
     let mut restore = Row::new("phone-restore");
     if context.may_ask_for_words() {
         let path = Url::new(START_AGAIN).with_param("restore", "yes");

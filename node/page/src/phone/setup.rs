@@ -8,7 +8,7 @@ use allod_core::failure::NodeRefusal;
 use allod_messages::Lang;
 use allod_protocol::peer::{pairing::invitation::parse_scanned, platform::Platform};
 use axum::{http::StatusCode, response::Response};
-use maud::{Markup, PreEscaped, html};
+use maud::{Html, html};
 
 use super::browser_warnings;
 use crate::{
@@ -67,7 +67,7 @@ async fn scanned(context: PageContext, given: FormData) -> PageResult {
         }
         if let Err(failure) = context.phone().create_home_for_look(home_name()).await {
             if is_from_checkout {
-                return checkout::show_failure(&context, why_failed(failure), Markup::default());
+                return checkout::show_failure(&context, why_failed(failure), Html::default());
             }
             return Ok(context.redirect_with_message("/first", why_failed(failure)));
         }
@@ -96,7 +96,7 @@ async fn welcome(context: PageContext, given: FormData) -> Response {
     )
 }
 
-fn show_welcome(context: &PageContext, notice: Markup) -> Response {
+fn show_welcome(context: &PageContext, notice: Html) -> Response {
     // Whoever made a link may also have made this app, and must not be given her 24 words.
     let may_restore = context.may_ask_for_words();
     let fields = html! { (browser_warnings::trust(context)) (submit("page-go-on")) };
@@ -116,7 +116,7 @@ fn show_welcome(context: &PageContext, notice: Markup) -> Response {
 }
 
 /// Says that the home which was here has moved away.
-fn render_moved(context: &PageContext) -> Markup {
+fn render_moved(context: &PageContext) -> Html {
     let text = if context.phone().browser().is_iphone_tab {
         "relocation-gone-iphone"
     } else {
@@ -126,7 +126,7 @@ fn render_moved(context: &PageContext) -> Markup {
 }
 
 /// Renders the logo, the other language, and what Allod is for.
-fn render_cover(context: &PageContext) -> Markup {
+fn render_cover(context: &PageContext) -> Html {
     let other = lang().pick(Lang::French, Lang::English);
     let language = html! {
         button.plain name="lang" value=(other.as_str()) lang=(other.as_str()) {
@@ -138,7 +138,7 @@ fn render_cover(context: &PageContext) -> Markup {
     html! {
         div.cover.tall {
             header {
-                span.brand { (PreEscaped(LOGO)) span { "Allod" } }
+                span.brand { (Html::from_already_escaped_const(LOGO)) span { "Allod" } }
                 (context.post_form("/first/language", language))
             }
             div {

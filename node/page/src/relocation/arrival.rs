@@ -7,7 +7,7 @@ use allod_core::relocation::arrival::parse_code;
 use allod_messages::letter_format::attachment;
 use allod_protocol::operations::relocation::MoveKey;
 use axum::{body::Bytes, extract::Multipart, http::StatusCode, response::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     framework::{
@@ -45,7 +45,7 @@ impl ArrivalForm {
     ///
     /// # Errors
     /// The sentence that says that there is neither a file nor a code.
-    pub fn source(&self) -> Result<MoveSource, Markup> {
+    pub fn source(&self) -> Result<MoveSource, Html> {
         match &self.file {
             Some(file) => Ok(MoveSource::File(file.clone())),
             None if self.fields.has("key") => Err(failure_text("relocation-in-key")),
@@ -56,14 +56,14 @@ impl ArrivalForm {
     }
 
     /// Shows the form, for a file if the device has a `key`, and else for a code.
-    pub fn screen(&self, context: &PageContext, key: Option<&MoveKey>, more: Markup) -> Response {
+    pub fn screen(&self, context: &PageContext, key: Option<&MoveKey>, more: Html) -> Response {
         let fields = match key {
             Some(key) => render_file_fields(key),
             None => html! { (render_camera(context)) (self.render_code_field()) },
         };
         let no = secondary_button_to("/first", "page-first-back");
         let line = if key.is_some() {
-            Markup::default()
+            Html::default()
         } else {
             say("relocation-in-own")
         };
@@ -82,7 +82,7 @@ impl ArrivalForm {
     }
 
     /// Renders the field for the code, with what was typed.
-    pub fn render_code_field(&self) -> Markup {
+    pub fn render_code_field(&self) -> Html {
         let text = html! {
             input #text name="text" placeholder="move:" required autocomplete="off" autocapitalize="none"
                 spellcheck="false" value=(self.fields.value("text"));
@@ -92,7 +92,7 @@ impl ArrivalForm {
 }
 
 /// Renders a form that is sent to this screen.
-pub fn render_form(context: &PageContext, content: Markup) -> Markup {
+pub fn render_form(context: &PageContext, content: Html) -> Html {
     html! {
         form.stack method="post" enctype="multipart/form-data" action=(context.form_action(HERE)) data-still {
             (content)
@@ -106,7 +106,7 @@ pub fn key_download(key: &MoveKey) -> Response {
 }
 
 /// Renders the place of a phone's camera, which the script fills.
-fn render_camera(context: &PageContext) -> Markup {
+fn render_camera(context: &PageContext) -> Html {
     html! {
         @if context.is_phone() {
             div.stack data-camera=(say_text("page-connect-camera")) data-failed=(say_text("page-connect-no-camera")) {}
@@ -114,7 +114,7 @@ fn render_camera(context: &PageContext) -> Markup {
     }
 }
 
-fn render_file_fields(key: &MoveKey) -> Markup {
+fn render_file_fields(key: &MoveKey) -> Html {
     let file = html! { input #file type="file" name="file" required; };
     let key = html! {
         p { (say("relocation-in-key")) " " (msg!("relocation-in-key-is", key = key.fingerprint())) }

@@ -3,7 +3,7 @@
 use allod_api::{ADDRESS_PATH, PeerJson, RightWord, Url};
 use allod_messages::rights::correct_path;
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     domain::identity,
@@ -62,7 +62,7 @@ pub fn choose_right(
     chosen: &FormData,
     [addressee, who]: [&str; 2],
     peer: Option<&PeerJson>,
-    letter_fields: &Markup,
+    letter_fields: &Html,
 ) -> Response {
     let is_move =
         chosen.value("right") == RightWord::Rectify.word() && chosen.value("path") == ADDRESS_PATH;
@@ -77,7 +77,7 @@ pub fn choose_right(
 
     let (line, send) = match peer {
         Some(_) => (say_about("letter-direct", who), "label-send"),
-        None => (Markup::default(), "letter-show"),
+        None => (Html::default(), "letter-show"),
     };
     let no = secondary_button_to(way_back, "page-not-now");
 
@@ -102,7 +102,7 @@ fn render_rights(
     chosen: &FormData,
     addressee: &str,
     peer: Option<&PeerJson>,
-) -> Markup {
+) -> Html {
     let chosen_right = chosen.value_or("right", "access");
     let is_rare = RARE_RIGHTS
         .iter()
@@ -129,7 +129,7 @@ fn render_rights(
     }
 }
 
-fn render_correction_link(peer: &PeerJson) -> Markup {
+fn render_correction_link(peer: &PeerJson) -> Html {
     link_line(
         correct_path(&peer.peer, "contact/me"),
         "letter-send-details",
@@ -137,6 +137,6 @@ fn render_correction_link(peer: &PeerJson) -> Markup {
 }
 
 /// Renders a hidden field for each of these values of a form.
-pub fn hidden(chosen: &FormData, names: &[&str]) -> Markup {
+pub fn hidden(chosen: &FormData, names: &[&str]) -> Html {
     html! { @for name in names { (hidden_field(name, chosen.value(name))) } }
 }

@@ -21,7 +21,7 @@ use allod_protocol::{
     wire::body::NodeKind,
 };
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::new_request::request_path;
 use crate::{
@@ -123,7 +123,7 @@ pub fn systems_card(systems: &[SystemPartJson], waiting_for: &[String]) -> Card 
 pub async fn render_outcome(
     context: &PageContext,
     request: &RequestJson,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let outcome = &request.outcome;
     let values = if request.is_ours() && outcome.given.is_some() {
         load_values(context, &request.request).await?
@@ -153,7 +153,7 @@ pub async fn render_outcome(
 }
 
 /// Says for how long the company keeps something, and that the person has only its word.
-fn render_limits(request: &RequestJson) -> Markup {
+fn render_limits(request: &RequestJson) -> Html {
     let outcome = &request.outcome;
     let peer = &request.who;
     let is_its_word = request.is_ours() && outcome.proof_until.is_some() && outcome.kept.is_some();
@@ -166,7 +166,7 @@ fn render_limits(request: &RequestJson) -> Markup {
 }
 
 /// Renders the [`fact`] of how long an answered request is kept as proof.
-pub fn render_proof_fact(request: &RequestJson) -> Markup {
+pub fn render_proof_fact(request: &RequestJson) -> Html {
     html! { @if let Some(at) = &request.outcome.proof_until { (fact("page-answer-proof", locale().day(at))) } }
 }
 
@@ -290,7 +290,7 @@ fn column_of(field: &FieldJson) -> String {
 }
 
 /// Renders the checkbox for one thing that can be sent.
-fn render_detail(value: &str, label: &str, shown: &str, is_ticked: bool) -> Markup {
+fn render_detail(value: &str, label: &str, shown: &str, is_ticked: bool) -> Html {
     let id = value.replace(' ', "+");
     Choice::checkbox("what", &id, value)
         .checked(is_ticked)
@@ -298,7 +298,7 @@ fn render_detail(value: &str, label: &str, shown: &str, is_ticked: bool) -> Mark
 }
 
 /// Renders the checkbox for a column, with its first values. A sensitive one is not ticked.
-fn render_column(column: &str, fields: &[FieldJson]) -> Markup {
+fn render_column(column: &str, fields: &[FieldJson]) -> Html {
     let (kind, _, name) = split_path(column);
     let mut samples = fields.iter().take(SAMPLES).map(value_text).collect_vec();
     if fields.len() > SAMPLES {
@@ -344,8 +344,8 @@ async fn choose_loan(context: PageContext, id: String) -> PageResult {
     context.sheet("page-answer-lend").show(html! {
         (headline(say_about("page-answer-lend-title", &request.who)))
         @if others.is_empty() {
-            (card(empty_state(Icon::Shop, "page-answer-lend-nobody", Markup::default())))
-            (decision(Markup::default(), no, button_to("/connect", "page-connect-title")))
+            (card(empty_state(Icon::Shop, "page-answer-lend-nobody", Html::default())))
+            (decision(Html::default(), no, button_to("/connect", "page-connect-title")))
         } @else {
             (context.form(here.clone().literal_segment("lend"), html! {
                 (no_default_button())

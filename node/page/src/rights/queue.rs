@@ -12,7 +12,7 @@ use allod_messages::{
     rights::{path, state_text},
 };
 use allod_text::time_text;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use serde_json::Value;
 
 use super::{
@@ -141,7 +141,7 @@ fn show_list(context: &PageContext, tab_path: &str, requests: &[RequestJson]) ->
         .part(table);
     if requests.is_empty() {
         let text = context.count_title(0, empty_text);
-        list = list.part(empty_state(Icon::Clock, text, Markup::default()));
+        list = list.part(empty_state(Icon::Clock, text, Html::default()));
     }
 
     let mut header = PageHeader::new("label-requests");
@@ -202,7 +202,7 @@ pub async fn show_request(
     let preview = load_preview(context, &request.request, typed).await?;
     let outcome = render_outcome(context, request).await?;
 
-    let about = facts_card(request, &preview).render();
+    let about = facts_card(request, &preview).to_html();
     let effects = html! { (outcome) (render_effects(request, &preview)) };
     let content = if is_open {
         let form = render_form(
@@ -258,7 +258,7 @@ fn facts_card(request: &RequestJson, preview: &RightPreviewJson) -> Card {
 }
 
 /// Renders what a full reply would do, and who else must hear of the request.
-fn render_effects(request: &RequestJson, preview: &RightPreviewJson) -> Markup {
+fn render_effects(request: &RequestJson, preview: &RightPreviewJson) -> Html {
     let title = match request.right {
         RightWord::Erase => "rights-would-erase",
         RightWord::Rectify => "rights-would-rectify",
@@ -312,7 +312,7 @@ fn render_form(
     request: &RequestJson,
     preview: &RightPreviewJson,
     sent: &FormData,
-) -> Markup {
+) -> Html {
     let mut outcomes = vec![
         ("done", "page-queue-done"),
         ("partly", "page-queue-partly"),
@@ -355,7 +355,7 @@ fn render_form(
 }
 
 /// Renders the folded choice of the kinds that a partial reply leaves out.
-fn render_exceptions(right: RightWord, preview: &RightPreviewJson, sent: &FormData) -> Markup {
+fn render_exceptions(right: RightWord, preview: &RightPreviewJson, sent: &FormData) -> Html {
     let touched = preview
         .touches
         .iter()
@@ -384,7 +384,7 @@ fn render_exceptions(right: RightWord, preview: &RightPreviewJson, sent: &FormDa
 }
 
 /// Renders the folded fields that most replies do not need.
-fn render_further_fields(preview: &RightPreviewJson, sent: &FormData) -> Markup {
+fn render_further_fields(preview: &RightPreviewJson, sent: &FormData) -> Html {
     let is_filled = ["text", "told", "by_hand"]
         .iter()
         .any(|name| sent.has(name));
@@ -425,10 +425,10 @@ async fn sign(
     context: &PageContext,
     id: &str,
     sent: &FormData,
-) -> Result<Result<u64, Markup>, PageError> {
+) -> Result<Result<u64, Html>, PageError> {
     let outcome = match parse_choice(sent.value("outcome")) {
         Ok(outcome) => outcome,
-        Err(error) => return Ok(Err(context.refusal_text(&error)?.render())),
+        Err(error) => return Ok(Err(context.refusal_text(&error)?.to_html())),
     };
     let is_yes = matches!(outcome, OutcomeWord::Done | OutcomeWord::Partly);
     let by_hand = sent.value("by_hand") == "yes";
@@ -472,7 +472,7 @@ async fn sign(
         Ok(answered) => Ok(Ok(
             answered.left_out.len() as u64 + answered.left_out_more.unwrap_or(0)
         )),
-        Err(ClientError::Rejected(error)) => Ok(Err(context.error_text(&error).render())),
+        Err(ClientError::Rejected(error)) => Ok(Err(context.error_text(&error).to_html())),
         Err(error) => Err(context.error_screen(&error)),
     }
 }

@@ -6,7 +6,7 @@ use allod_api::{LetterJson, NextStep, RequestJson, RequestState, RightWord, Word
 use allod_finance::days_between;
 use allod_messages::rights::letter_of;
 use jiff::civil::Date;
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 
 use crate::framework::parts::*;
 
@@ -80,7 +80,7 @@ pub fn deadline_text(request: &RequestJson) -> String {
 /// The tone and the words of the tag for a request's state.
 pub struct StateLabel {
     pub tone: Tone,
-    pub text: Markup,
+    pub text: Html,
 }
 
 impl StateLabel {
@@ -107,7 +107,7 @@ impl StateLabel {
 
     fn of_state(state: &Word<RequestState>, days_late: i64) -> Self {
         let Some(known) = state.known() else {
-            return Self::new(Tone::Plain, state.as_str().render());
+            return Self::new(Tone::Plain, state.as_str().to_html());
         };
 
         match known {
@@ -137,8 +137,8 @@ impl StateLabel {
     }
 }
 
-impl Render for StateLabel {
-    fn render(&self) -> Markup {
-        tag(self.tone, self.text.clone())
+impl ToHtml for StateLabel {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(tag(self.tone, self.text.clone()));
     }
 }

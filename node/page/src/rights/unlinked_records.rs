@@ -2,7 +2,7 @@
 
 use allod_api::{GuessesJson, RightWord, UnlinkedJson};
 use allod_messages::record_text::{distinguishing_values, record_title};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::framework::{Choice, FormData, bdi, labelled_control, parts::*, record_path};
 
@@ -34,7 +34,7 @@ pub fn card_of_guesses(right: RightWord, guesses: &GuessesJson, sent: &FormData)
         .part(render_choices("found", &guesses.found, &ticked))
 }
 
-fn render_search(words: &str, found: &[UnlinkedJson]) -> Markup {
+fn render_search(words: &str, found: &[UnlinkedJson]) -> Html {
     let input =
         html! { input #q type="search" name="q" value=(words) autofocus[!words.is_empty()]; };
     html! {
@@ -46,7 +46,7 @@ fn render_search(words: &str, found: &[UnlinkedJson]) -> Markup {
     }
 }
 
-fn render_choices(list_id: &str, records: &[UnlinkedJson], ticked: &[&str]) -> Markup {
+fn render_choices(list_id: &str, records: &[UnlinkedJson], ticked: &[&str]) -> Html {
     html! {
         @if !records.is_empty() {
             ul.rows id=(list_id) {

@@ -6,7 +6,7 @@ use allod_messages::fields::{self, ME, address_in, field_label, split_path};
 use allod_protocol::model::postal::{ADDRESS_KIND, has_addresses};
 use allod_text::address::{Address, Line};
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     asks::purpose_fact,
@@ -130,8 +130,8 @@ async fn load_history(context: &PageContext, record: &str) -> Result<Card, PageE
     let history = earlier.iter().sorted_by_key(|old| old.at).rev().map(|old| {
         let (kind, _, name) = split_path(&old.path);
         let value = bdi(&fields::format_field(&locale(), old));
-        Row::labelled(field_label(&locale(), kind, name).render(), value)
-            .end(muted_text(locale().when(&old.at).render()))
+        Row::labelled(field_label(&locale(), kind, name).to_html(), value)
+            .end(muted_text(locale().when(&old.at).to_html()))
     });
 
     let removed = if split_path(record).0 == ADDRESS_KIND {
@@ -269,7 +269,7 @@ impl Completion {
 }
 
 /// The facts that say what a loan is for, who else gets it, and when it ends.
-fn render_conditions(loan: &GrantJson) -> Markup {
+fn render_conditions(loan: &GrantJson) -> Html {
     html! {
         (purpose_fact(&loan.purpose))
         (recipients::passed_to_fact(&loan.recipients))
@@ -277,9 +277,9 @@ fn render_conditions(loan: &GrantJson) -> Markup {
     }
 }
 
-fn render_end(loan: &GrantJson) -> Markup {
+fn render_end(loan: &GrantJson) -> Html {
     match timestamp_of(&loan.until) {
-        Some(end) => locale().date(end).render(),
+        Some(end) => locale().date(end).to_html(),
         None => say("page-ask-ends-taken"),
     }
 }

@@ -8,8 +8,9 @@ mod uses;
 use std::collections::BTreeMap;
 
 use allod_api::PeerJson;
+use allod_messages::HtmlExt;
 use allod_protocol::step::command::PeerState;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     devices, domain,
@@ -100,7 +101,7 @@ async fn companies_screen(context: PageContext, query: FormData) -> PageResult {
         (header)
         (tabs)
         (notice)
-        @if cards.0.is_empty() { (card(empty_state(Icon::Shop, empty_text, others.empty_action))) } @else { (cards) }
+        @if cards.is_empty() { (card(empty_state(Icon::Shop, empty_text, others.empty_action))) } @else { (cards) }
         (context.pager(names.len().max(others.line_count)))
     })
 }
@@ -119,13 +120,13 @@ fn connected_names<'o>(overview: &'o Overview, search: &str) -> Vec<&'o str> {
 }
 
 /// Loads the notice that a company may have more than the list shows, if that is so.
-async fn load_notice(context: &PageContext, overview: &Overview) -> Result<Markup, PageError> {
+async fn load_notice(context: &PageContext, overview: &Overview) -> Result<Html, PageError> {
     Ok(if overview.may_lack_grants() {
-        Notice::new(Icon::Warning, "page-companies-unlisted").render()
+        Notice::new(Icon::Warning, "page-companies-unlisted").to_html()
     } else if devices::is_ending_elsewhere(context).await? {
-        Notice::new(Icon::Clock, "devices-page-ending").render()
+        Notice::new(Icon::Clock, "devices-page-ending").to_html()
     } else {
-        Markup::default()
+        Html::default()
     })
 }
 
@@ -179,7 +180,7 @@ fn company_line(
 }
 
 /// Renders a company's state as a tag, if it is unusual.
-fn state_tag(peer: &PeerJson) -> Option<Markup> {
+fn state_tag(peer: &PeerJson) -> Option<Html> {
     if let Some(tag) = peers::doubt_tag(peer) {
         return Some(tag);
     }

@@ -17,7 +17,7 @@ use allod_protocol::{
 use allod_text::address::{Address, Line};
 use futures::future::try_join_all;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     framework::{
@@ -163,7 +163,7 @@ fn render_kind(kind: &KindJson, has_own_details: bool, grants: &OpenGrants) -> O
 }
 
 /// Renders a tag with the number of companies that have some of a person's records.
-fn render_holder_count(count: usize) -> Markup {
+fn render_holder_count(count: usize) -> Html {
     html! { @if count > 0 && !locale().for_company { (tag(Tone::Plain, msg!("page-have-some", count))) } }
 }
 
@@ -199,13 +199,13 @@ async fn show_kind(context: PageContext, kind: String) -> PageResult {
     let list = rows(shown.map(|record| {
         let (name, summary) = name_and_summary(record);
         let name = grants.exclusive_company(&record.record).unwrap_or(&name);
-        Row::new(name_link(record_path(&record.record), name)).end(muted_text(summary.render()))
+        Row::new(name_link(record_path(&record.record), name)).end(muted_text(summary.to_html()))
     }));
 
     let title = kind_label(&locale(), &kind);
     context.screen(Tab::Data, &title).show(html! {
         (back_link("/data", "page-place-data"))
-        (headline(title.render()))
+        (headline(title.to_html()))
         (context.one_shard_note("page-shards-records"))
         (context.section(Section::AboveRecords).await?)
         (Card::untitled().part(list).footer(context.pager(context.page_offset() + records.len())))
@@ -333,7 +333,7 @@ async fn show_record(context: PageContext, path: String) -> PageResult {
     })
 }
 
-fn render_back_link(context: &PageContext, record: &str, fields: &[FieldJson]) -> Markup {
+fn render_back_link(context: &PageContext, record: &str, fields: &[FieldJson]) -> Html {
     let kind = split_path(record).0;
     if record == ME || fields.is_empty() {
         back_link("/data", "page-place-data")
@@ -342,7 +342,7 @@ fn render_back_link(context: &PageContext, record: &str, fields: &[FieldJson]) -
     } else if kind == "transaction" && !is_listed(context, kind) {
         back_link("/payments", "label-payments")
     } else {
-        back_link(kind_path(kind), kind_label(&locale(), kind).render())
+        back_link(kind_path(kind), kind_label(&locale(), kind).to_html())
     }
 }
 
@@ -402,7 +402,7 @@ async fn render_values(
     }
     if record == ME && has_preferences(context).await? {
         let label = kind_label(&locale(), PREFERENCE_KIND);
-        card = card.padded(link_line(kind_path(PREFERENCE_KIND), label.render()));
+        card = card.padded(link_line(kind_path(PREFERENCE_KIND), label.to_html()));
     }
     Ok(card.footer(context.pager(listed.len())))
 }
@@ -441,7 +441,7 @@ fn render_address(
             &label,
         )
     };
-    let row = Row::labelled(label.render(), value).action(action);
+    let row = Row::labelled(label.to_html(), value).action(action);
     if context.is_company() {
         return row;
     }
@@ -505,7 +505,7 @@ fn render_value(
     } else {
         row_link(removal_path(path), "page-remove", &label)
     };
-    let row = Row::labelled(label.render(), value).action(action);
+    let row = Row::labelled(label.to_html(), value).action(action);
     if context.is_company() {
         return row;
     }
@@ -523,7 +523,7 @@ fn render_value(
 }
 
 /// Renders how many companies have a value, as a link to them. Without any, it renders as nothing.
-fn render_holders_link(path: &str, peer_count: usize, unconnected: Holders) -> Markup {
+fn render_holders_link(path: &str, peer_count: usize, unconnected: Holders) -> Html {
     let counts = [
         ("page-have", peer_count + unconnected.sure),
         ("page-having-may", unconnected.maybe),

@@ -7,7 +7,7 @@ use allod_protocol::{
     model::{postal::ADDRESS_KIND, value::Type},
     record::SOURCE_TYPED,
 };
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     addresses,
@@ -122,13 +122,13 @@ async fn show_value(context: PageContext) -> PageResult {
     let history = rows(versions.iter().map(|version| {
         Row::plain(bdi(&fields::format_field(&locale(), version)))
             .line(render_source(version))
-            .end(muted_text(locale().when(&version.at).render()))
+            .end(muted_text(locale().when(&version.at).to_html()))
     }));
 
     let remove_link = link_to(removal_path(path), "page-remove");
 
     context.sheet(&label).show(html! {
-        (headline(label.render()))
+        (headline(label.to_html()))
         @if field.r#type == Type::Bytes {
             (secondary_action_row_to(record_path(path), "page-first-back"))
         } @else {
@@ -151,7 +151,7 @@ async fn is_address_line(context: &PageContext, path: &str) -> Result<bool, Page
 }
 
 /// Renders the form that changes a value, and says who gets the change.
-async fn render_value_form(context: &PageContext, field: &FieldJson) -> Result<Markup, PageError> {
+async fn render_value_form(context: &PageContext, field: &FieldJson) -> Result<Html, PageError> {
     let following = OpenGrants::load_all(context).await?.following_changes();
     let line = render_who_gets_change(context, &following, &field.path);
 
@@ -173,7 +173,7 @@ async fn render_value_form(context: &PageContext, field: &FieldJson) -> Result<M
 }
 
 /// Says who gets a change of the value at `path`, given the grants that follow changes.
-fn render_who_gets_change(context: &PageContext, following: &OpenGrants, path: &str) -> Markup {
+fn render_who_gets_change(context: &PageContext, following: &OpenGrants, path: &str) -> Html {
     let peers = Vec::from_iter(following.holders(path).iter().map(|(peer, _)| *peer));
     html! {
         @if !peers.is_empty() {
@@ -212,7 +212,7 @@ fn editable_text(field: &FieldJson) -> String {
 }
 
 /// Names a value's source, such as "typed by you", "from contacts.vcf" or "from Clairval".
-fn render_source(field: &FieldJson) -> Markup {
+fn render_source(field: &FieldJson) -> Html {
     match field.source.as_str() {
         SOURCE_TYPED => say("page-source-typed"),
         source => say(msg!(
@@ -249,7 +249,7 @@ async fn add_value(context: &PageContext, sent: &FormData) -> PageResult {
     let line = render_who_gets_change(context, &following, &path);
     let leave = secondary_button_to(record_path(&path), "page-not-now");
     context.sheet(&label).show(html! {
-        (headline(label.render()))
+        (headline(label.to_html()))
         @if let Some(field) = replaced {
             @let old = fields::format_field(&locale(), field);
             (Notice::warning(say(msg!("page-add-replaces", value = &old))))
@@ -324,7 +324,7 @@ async fn ask_new_record(context: PageContext) -> PageResult {
             div.fields {
                 @for field in fields {
                     @let name = field.name.as_str();
-                    @let label = field_label(&locale(), kind, name).render();
+                    @let label = field_label(&locale(), kind, name).to_html();
                     @let is_date = field.value_type == Type::Date;
                     (Field::text(name, if is_date { with_hint(label, "page-date-example") } else { label }, ""))
                 }

@@ -13,7 +13,7 @@ use allod_messages::{
     purpose_id,
 };
 use allod_protocol::step::command::{GrantState, Mode};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     asks::{
@@ -171,7 +171,7 @@ async fn load_older_loans(
     OlderLoans::load(context, request).await
 }
 
-fn render_details(groups: &[FieldGroup], ticked: &[&str]) -> Markup {
+fn render_details(groups: &[FieldGroup], ticked: &[&str]) -> Html {
     html! {
         fieldset.card.asked {
             legend.unseen { (say("page-ask-details")) }
@@ -186,7 +186,7 @@ fn render_details(groups: &[FieldGroup], ticked: &[&str]) -> Markup {
 }
 
 /// Renders the purpose, what the company already has for it, and the choice of an end.
-fn render_conditions(sent: &FormData, lent: &[FieldGroup]) -> Markup {
+fn render_conditions(sent: &FormData, lent: &[FieldGroup]) -> Html {
     let mut ends = Vec::new();
     for days in DAYS {
         let day = locale().day_ahead(days);

@@ -16,7 +16,7 @@ use axum::{
     http::{StatusCode, header::CONTENT_LENGTH},
     response::{IntoResponse, Response},
 };
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use serde_json::json;
 
 use crate::{
@@ -86,7 +86,7 @@ fn find_notice(context: &PageContext, status: &StatusJson) -> Option<Notice> {
         .as_ref()
         .filter(|problem| problem.peer.is_none());
     if let Some(text) = problem.and_then(|problem| locale().terminal_line(&problem.id)) {
-        return Some(Notice::warning(text.render()).link("/settings/check", "page-check"));
+        return Some(Notice::warning(text.to_html()).link("/settings/check", "page-check"));
     }
     if context.is_company() && status.reach == NodeReach::None {
         return Some(Notice::warning("page-relays-needed-shop"));
@@ -98,7 +98,7 @@ async fn render_backups(
     context: &PageContext,
     last_backup: Option<Timestamp>,
     at_relay: &RelayBackupJson,
-    daily_backups: Markup,
+    daily_backups: Html,
 ) -> Result<Card, PageError> {
     let recent = Duration::from_secs(86_400) * allod_api::BACKUP_RECENT_DAYS;
     let is_overdue =
@@ -109,19 +109,21 @@ async fn render_backups(
         }
     };
 
-    let when =
-        last_backup.map_or_else(|| say("page-copy-never"), |at| locale().moment(at).render());
+    let when = last_backup.map_or_else(
+        || say("page-copy-never"),
+        |at| locale().moment(at).to_html(),
+    );
     let mut last = Row::new("page-settings-copied").line(when);
     if is_overdue {
         last = last.tag(Tone::Bad, "page-copy-needed");
     }
-    let mut list = vec![last.action(download).render(), daily_backups];
+    let mut list = vec![last.action(download).to_html(), daily_backups];
     if offers_relay_backup(context, at_relay).await? {
         let title = || say("page-settings-at-relay");
         let row = Row::new(title())
             .line(relay_backup::live_state(at_relay))
             .action(row_link(relay_backup::HERE, "page-open", title()));
-        list.push(row.render());
+        list.push(row.to_html());
     }
 
     Ok(Card::new("page-copy-title")
@@ -146,7 +148,7 @@ async fn offers_relay_backup(
     Ok(context.is_phone() || is_in_use || context.has_relay_or_company().await?)
 }
 
-async fn render_exports(context: &PageContext) -> Result<Markup, PageError> {
+async fn render_exports(context: &PageContext) -> Result<Html, PageError> {
     let mut exports = EXPORTS.to_vec();
     if !context.is_company() && !context.is_phone() {
         exports.extend(HOUSEHOLD_EXPORTS);
@@ -156,7 +158,7 @@ async fn render_exports(context: &PageContext) -> Result<Markup, PageError> {
     list.extend(
         exports
             .into_iter()
-            .map(|(query, name)| export_row(query, name).render()),
+            .map(|(query, name)| export_row(query, name).to_html()),
     );
     Ok(fold(
         "page-leaving",
@@ -186,7 +188,7 @@ async fn render_unlocking(context: &PageContext) -> Result<Card, PageError> {
     Ok(card)
 }
 
-fn render_passphrase_form(context: &PageContext) -> Markup {
+fn render_passphrase_form(context: &PageContext) -> Html {
     let has_passphrase = context.page.host().has_passphrase();
     let fields = html! {
         @if has_passphrase { (Field::passphrase("old", "page-passphrase-now")) }
@@ -201,7 +203,7 @@ fn render_passphrase_form(context: &PageContext) -> Markup {
 }
 
 /// Renders the form that checks a computer's 24 words, or the way to a phone's recovery sheet.
-fn render_words_form(context: &PageContext) -> Markup {
+fn render_words_form(context: &PageContext) -> Html {
     if context.is_phone() {
         let path = Url::new(SHEET).with_param("then", "/settings");
         let action = row_link(path, "page-open", say("restore-sheet"));
@@ -219,7 +221,7 @@ fn render_words_form(context: &PageContext) -> Markup {
 async fn render_this_device(context: &PageContext, status: &StatusJson) -> Result<Card, PageError> {
     let started_at = time_text::now().before(Duration::from_secs(status.uptime_s));
     let running = Row::new("page-settings-runs")
-        .line(locale().since(started_at).render())
+        .line(locale().since(started_at).to_html())
         .action(row_link("/settings/check", "page-check", "Allod"));
     let reach = if context.is_company() {
         render_company_reach(status)
@@ -269,7 +271,7 @@ fn render_language(context: &PageContext) -> Row {
     let button = html! { button.quiet name="lang" value=(code) lang=(code) { (other_name) } };
 
     Row::new("page-first-language-word")
-        .line(current_name.render())
+        .line(current_name.to_html())
         .action(context.post_form("/settings/language", button))
 }
 

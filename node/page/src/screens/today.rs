@@ -8,7 +8,7 @@ use allod_core::relay::client_pool::Collection;
 use allod_messages::fields::ME;
 use axum::routing;
 use futures::future::join_all;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     asks::{all_asks, ask_items},
@@ -74,7 +74,7 @@ async fn today_screen(context: PageContext) -> PageResult {
     let first_steps = if has_no_company {
         render_first_steps(&context, found.as_ref().is_some_and(Vec::is_empty)).await?
     } else {
-        Markup::default()
+        Html::default()
     };
     let holders = render_holders(&context, &holdings, &found.unwrap_or_default()).await?;
 
@@ -90,9 +90,9 @@ async fn today_screen(context: PageContext) -> PageResult {
             }
         };
         let knows_all = is_complete && !is_quiet && collection == Collection::Done;
-        agenda.card(&context, knows_all).footer(footer).render()
+        agenda.card(&context, knows_all).footer(footer).to_html()
     } else if has_address {
-        Markup::default()
+        Html::default()
     } else {
         render_address_card(&context)
     };
@@ -151,13 +151,13 @@ async fn mark_unverified_senders(
     Ok(())
 }
 
-fn render_header(context: &PageContext) -> Markup {
+fn render_header(context: &PageContext) -> Html {
     let action = if context.is_phone() {
         button_to("/connect", html! { (Icon::Scan) (say("page-today-scan")) })
     } else {
         secondary_button_to("/import", "label-import-a-file")
     };
-    PageHeader::new("page-place-today").action(action).render()
+    PageHeader::new("page-place-today").action(action).to_html()
 }
 
 /// Whether a phone has fetched the messages that came while it was closed. A computer fetches them
@@ -168,9 +168,9 @@ fn collection_of(context: &PageContext) -> Collection {
 }
 
 /// Says that messages may be waiting, if they have not been fetched.
-fn render_collection(collection: Collection) -> Markup {
+fn render_collection(collection: Collection) -> Html {
     match collection {
-        Collection::Done => Markup::default(),
+        Collection::Done => Html::default(),
         Collection::Pending => html! { p.hint #checking data-wait { (say("phone-checking")) } },
         Collection::Failed => {
             html! { (footnote("phone-not-checked")) (link_to("/", "page-look-again")) }
@@ -179,7 +179,7 @@ fn render_collection(collection: Collection) -> Markup {
 }
 
 /// Says that the companies have not been called because a code has opened the app, and offers that.
-fn render_quiet(context: &PageContext) -> Markup {
+fn render_quiet(context: &PageContext) -> Html {
     html! {
         (footnote("phone-quiet"))
         div #quiet { (context.form(CHECK_PATH, secondary_button("phone-quiet-check"))) }
@@ -193,7 +193,7 @@ async fn check_for_news(context: PageContext) -> PageResult {
 }
 
 /// Says that a source of news has not answered.
-fn render_incomplete() -> Markup {
+fn render_incomplete() -> Html {
     html! { (footnote("page-today-incomplete")) (link_to("/", "page-look-again")) }
 }
 
@@ -203,7 +203,7 @@ async fn render_holders(
     context: &PageContext,
     holdings: &[Holding],
     found: &[CompanyJson],
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let shown = &holdings[..holdings.len().min(HOLDERS_SHOWN)];
     let names = shown.iter().map(|holding| holding.peer.as_str()).collect();
     let unverified = load_unverified(context, names).await?;
@@ -230,7 +230,7 @@ async fn render_holders(
     } else if total == 0 {
         card = card.padded(footnote("page-companies-none"));
     }
-    Ok(card.render())
+    Ok(card.to_html())
 }
 
 fn holder_row(context: &PageContext, holding: &Holding, is_unverified: bool) -> Row {
@@ -250,7 +250,7 @@ fn holder_row(context: &PageContext, holding: &Holding, is_unverified: bool) -> 
 }
 
 /// Renders the form with which a new user begins. Companies ask most often for an address.
-fn render_address_card(context: &PageContext) -> Markup {
+fn render_address_card(context: &PageContext) -> Html {
     let fields = html! {
         (AddressForm::new(&blank_address(context)))
         (footnote("page-begin-lead"))
@@ -258,7 +258,7 @@ fn render_address_card(context: &PageContext) -> Markup {
     };
     Card::new("page-begin-title")
         .part(context.part_form("/me", fields))
-        .render()
+        .to_html()
 }
 
 /// Renders the ways to begin that are still open. Most companies have no Allod, so connecting one
@@ -266,24 +266,24 @@ fn render_address_card(context: &PageContext) -> Markup {
 async fn render_first_steps(
     context: &PageContext,
     knows_no_company: bool,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let ways = html! {
         (context.section(Section::GettingStarted).await?)
         @if knows_no_company { (way("/connect", "page-now-connect", "page-now-connect-how")) }
     };
-    Ok(first_steps_card(ways).render())
+    Ok(first_steps_card(ways).to_html())
 }
 
 /// Returns the card "Get started", with these [`way`]s.
-pub fn first_steps_card(ways: Markup) -> Card {
+pub fn first_steps_card(ways: Html) -> Card {
     Card::new("page-now-title").id("start").part(rows([ways]))
 }
 
 /// Renders one way to begin as a row: a link with its title, and a line that explains it.
-pub fn way(path: &str, title: impl Phrase, how: impl Phrase) -> Markup {
+pub fn way(path: &str, title: impl Phrase, how: impl Phrase) -> Html {
     let title = title.markup();
     Row::new(link_to(path, title.clone()))
         .line(how)
         .action(row_link(path, "page-now-start", title))
-        .render()
+        .to_html()
 }

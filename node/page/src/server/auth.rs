@@ -30,7 +30,7 @@ use axum::{
     middleware::Next,
     response::{IntoResponse, Redirect, Response},
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use subtle::ConstantTimeEq;
 
 use super::first_visit::FirstVisit;
@@ -93,7 +93,7 @@ struct Session {
     /// The passphrase was typed in this session while an assistant was connected.
     gave_passphrase: bool,
     /// The status message for the next screen.
-    flash: Option<Markup>,
+    flash: Option<Html>,
 }
 
 /// A time on both clocks. The monotonic one stops while a computer sleeps, and the wall clock can
@@ -239,7 +239,7 @@ impl Auth {
     }
 
     /// Stores a status message for the next screen of the request's session.
-    pub fn set_flash(&self, headers: &HeaderMap, message: Markup) {
+    pub fn set_flash(&self, headers: &HeaderMap, message: Html) {
         self.with_session(headers, |session| session.flash = Some(message));
     }
 

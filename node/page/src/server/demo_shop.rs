@@ -26,7 +26,7 @@ use axum::{
     response::{IntoResponse, Redirect, Response},
     routing::{get, post},
 };
-use maud::{DOCTYPE, Markup, html};
+use maud::{DOCTYPE, Html, html};
 use tokio::sync::Semaphore;
 
 use super::{
@@ -115,7 +115,7 @@ impl DemoShop {
     }
 
     /// Wraps a page's content in the website's document.
-    fn document(&self, title: &'static str, content: Markup) -> Response {
+    fn document(&self, title: &'static str, content: Html) -> Response {
         let page = html! {
             (DOCTYPE)
             html lang=(lang().as_str()) data-allod-page=(self.setup.customer_link) {
@@ -213,7 +213,7 @@ async fn show_orders(State(shop): State<Arc<DemoShop>>) -> Response {
     shop.document("demo-web-stored", content)
 }
 
-fn render_order(order: &Order) -> Markup {
+fn render_order(order: &Order) -> Html {
     let stored = html! {
         @for (name, label, _) in FIELDS { (fact(label, order.form.value(name))) }
         (fact("demo-web-country", order.form.value("country")))

@@ -18,7 +18,7 @@ use allod_platform::desktop::{self, notification::Notification};
 use allod_protocol::step::command::{AskState, GrantState};
 use allod_text::time_text;
 use futures::future::join_all;
-use maud::Markup;
+use maud::Html;
 use tokio::{runtime::Handle, sync::Semaphore, time::sleep};
 
 use crate::framework::{
@@ -298,9 +298,9 @@ async fn next_ending_grant(reader: &NewsContext) -> Result<Option<NewsItem>, Cli
 
     let item = NewsItem::new(
         Rank::Ends,
-        Markup::default(),
+        Html::default(),
         company_path(peer),
-        Markup::default(),
+        Html::default(),
     );
     let title = msg!("page-notice-ends", peer, day = end);
     let item = item.cause(time_text::rfc3339(end));
@@ -355,7 +355,7 @@ mod tests {
     use super::*;
 
     fn item(rank: Rank, link: &str, title: &str) -> NewsItem {
-        NewsItem::new(rank, Markup::default(), link, Markup::default())
+        NewsItem::new(rank, Html::default(), link, Html::default())
             .notification(title.to_owned(), String::new())
     }
 
@@ -367,7 +367,7 @@ mod tests {
                 item(Rank::Due, "", "due"),
                 item(Rank::Renews, "", "renews"),
                 item(Rank::Dearer, "", "rise"),
-                NewsItem::new(Rank::Ends, Markup::default(), "", Markup::default()),
+                NewsItem::new(Rank::Ends, Html::default(), "", Html::default()),
             ];
             let selected = told.select_new(items, true, is_week_over);
             Vec::from_iter(selected.iter().map(|item| item.rank))

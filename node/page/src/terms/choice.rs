@@ -4,7 +4,7 @@ use allod_api::{AddTerms, ClauseJson, ListTerms, SetDefaultTerms, TermsJson};
 use allod_messages::terms::title;
 use allod_protocol::sharing::terms::{clauses::PredefinedClause, sets};
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     clauses::{enforcement_tag, everyday_sentence},
@@ -61,20 +61,20 @@ pub(super) async fn choice_screen(context: PageContext) -> PageResult {
     })
 }
 
-fn describe_set(set: &TermsJson) -> Markup {
+fn describe_set(set: &TermsJson) -> Html {
     let id = match set.terms.as_str() {
         sets::BUILT_IN => "terms-hint-built-in",
         "SD-BASE-DP" => "terms-hint-sd-base-dp",
         "SD-BASE-A-DP" => "terms-hint-sd-base-a-dp",
         "SD-BASE-ATP-DP" => "terms-hint-sd-base-atp-dp",
-        _ => return Markup::default(),
+        _ => return Html::default(),
     };
     say(id)
 }
 
 /// Renders the predefined clauses that can be added to `base`. Those that were added in the
 /// terminal are offered too, or this form would drop them unseen.
-fn extra_clauses_fold(current: &[ClauseJson], base: Option<&TermsJson>) -> Markup {
+fn extra_clauses_fold(current: &[ClauseJson], base: Option<&TermsJson>) -> Html {
     let base_clauses = base.map_or(&[][..], |set| &set.clauses);
     let added = current
         .iter()
@@ -103,7 +103,7 @@ fn extra_clauses_fold(current: &[ClauseJson], base: Option<&TermsJson>) -> Marku
 }
 
 /// Renders a field for each clause in the person's own words, and an empty one.
-fn own_clauses_fold(current: &[ClauseJson]) -> Markup {
+fn own_clauses_fold(current: &[ClauseJson]) -> Html {
     let own = current
         .iter()
         .filter(|clause| clause.is_own())

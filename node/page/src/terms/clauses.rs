@@ -5,24 +5,25 @@
 //! wording instead. Wherever terms are signed, or about to be, the signed sentence is shown.
 
 use allod_api::{ClauseJson, Enforcement};
-use maud::{Markup, Render, html};
+use allod_messages::HtmlExt;
+use maud::{Html, ToHtml, html};
 
 use crate::framework::{bdi, parts::*};
 
 /// Renders a clause as it is signed. A custom clause is quoted, since a company may have written
 /// it.
-pub(super) fn signed_sentence(clause: &ClauseJson) -> Markup {
+pub(super) fn signed_sentence(clause: &ClauseJson) -> Html {
     let text = clause.text_in(lang());
     if clause.is_own() {
         quoted(&text)
     } else {
-        text.render()
+        text.to_html()
     }
 }
 
 /// Renders a clause in everyday words. Only a clause that equals a predefined one to the letter has
 /// its keyword, so other words can't hide behind a familiar sentence.
-pub(super) fn everyday_sentence(clause: &ClauseJson) -> Markup {
+pub(super) fn everyday_sentence(clause: &ClauseJson) -> Html {
     let id = match clause.clause.as_str() {
         "purpose-only" => "terms-clause-purpose-only",
         "analytics" => "terms-clause-analytics",
@@ -40,7 +41,7 @@ pub(super) fn everyday_sentence(clause: &ClauseJson) -> Markup {
 }
 
 /// Renders the tag that says what backs a clause up.
-pub(super) fn enforcement_tag(clause: &ClauseJson) -> Markup {
+pub(super) fn enforcement_tag(clause: &ClauseJson) -> Html {
     match clause.kept_by.known() {
         Some(Enforcement::Software) => tag(Tone::Good, "terms-hint-software"),
         Some(Enforcement::Check) => tag(Tone::Plain, "terms-hint-check"),
@@ -49,17 +50,17 @@ pub(super) fn enforcement_tag(clause: &ClauseJson) -> Markup {
 }
 
 /// Renders a row for each sentence, for a card or a disclosure.
-pub(super) fn clause_rows(sentences: impl Iterator<Item = Markup>) -> Markup {
+pub(super) fn clause_rows(sentences: impl Iterator<Item = Html>) -> Html {
     rows(sentences.map(Row::plain))
 }
 
 /// Renders clauses as they are signed, for a card or a disclosure.
-pub fn numbered(clauses: &[ClauseJson]) -> Markup {
+pub fn numbered(clauses: &[ClauseJson]) -> Html {
     clause_rows(clauses.iter().map(signed_sentence))
 }
 
 /// Renders a disclosure with the machine-readable lines, which are signed too.
-pub(super) fn machine_fold<'c>(clauses: impl IntoIterator<Item = &'c ClauseJson>) -> Markup {
+pub(super) fn machine_fold<'c>(clauses: impl IntoIterator<Item = &'c ClauseJson>) -> Html {
     let lines = html! { @for clause in clauses { p.code { (bdi(&clause.machine)) } } };
-    html! { @if !lines.0.is_empty() { (fold("terms-page-machine", lines)) } }
+    html! { @if !lines.is_empty() { (fold("terms-page-machine", lines)) } }
 }

@@ -12,7 +12,7 @@ use allod_messages::{
 };
 use allod_protocol::model::id::AskId;
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     LISTED_MAX,
@@ -33,7 +33,7 @@ pub fn path(id: &str) -> String {
 }
 
 /// Renders the tag that says where a proposal stands.
-pub(super) fn state_tag(proposal: &ProposalJson) -> Markup {
+pub(super) fn state_tag(proposal: &ProposalJson) -> Html {
     match proposal.state.known() {
         Some(TermsState::Declined) => tag(Tone::Plain, "terms-page-is-declined"),
         Some(TermsState::Accepted) if proposal.ended => tag(Tone::Plain, "terms-page-is-ended"),
@@ -167,7 +167,7 @@ async fn changes_sheet(
     })
 }
 
-fn describe_ask(ask: &AskJson) -> Markup {
+fn describe_ask(ask: &AskJson) -> Html {
     let selectors = ask
         .selectors
         .iter()

@@ -5,7 +5,7 @@
 //! to whatever site the sender chose.
 
 use allod_api::{GrantJson, PeerJson};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{domain::is_verified, framework::bdi};
 
@@ -29,7 +29,7 @@ impl KnownSites {
     }
 
     /// Renders one line of a message.
-    pub fn render(&self, line: &str) -> Markup {
+    pub fn render(&self, line: &str) -> Html {
         let mut parts = Vec::new();
         let mut rest = line;
         while let Some((before, address, after)) = self.split_at_address(rest) {

@@ -231,7 +231,7 @@ impl Plan {
     /// The position of the instalment whose day is nearest to `day`.
     fn nearest_to(&self, day: Date) -> usize {
         let days = self.instalments.iter().map(|(day, _)| *day);
-        let nearest = days.position_min_by_key(|other| days_between(*other, day).abs());
+        let nearest = days.position_min_by_key(|other| days_between(other, day).abs());
         nearest.unwrap_or(0)
     }
 

@@ -8,7 +8,7 @@ use allod_protocol::model::{
     postal::{self, Line},
 };
 use allod_text::{address::Country, lang::Lang};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{request::Request, texts};
 
@@ -31,12 +31,12 @@ struct Detail {
     /// Its selectors, separated by spaces.
     selectors: String,
     label: &'static str,
-    fields: Markup,
+    fields: Html,
     is_required: bool,
 }
 
 impl Sheet {
-    pub fn render(&self) -> Markup {
+    pub fn render(&self) -> Html {
         let purpose = self.request.asked.purpose.as_str();
         let purpose = texts::message(self.lang, &format!("purpose-{purpose}")).unwrap_or(purpose);
         let status = if self.is_first_visit {
@@ -87,7 +87,7 @@ impl Sheet {
     }
 
     /// The question depends on what she has lent already, so only a newcomer is asked it.
-    fn render_title(&self) -> Markup {
+    fn render_title(&self) -> Html {
         if self.request.is_checkout {
             return html! { (self.say("order-title")) };
         }
@@ -97,7 +97,7 @@ impl Sheet {
         html! { (before) bdi { (self.request.name) } (after) }
     }
 
-    fn render_identity(&self) -> Markup {
+    fn render_identity(&self) -> Html {
         html! {
             @if self.request.is_checkout { bdi { (self.request.name) } " " }
             @if let Some(site) = &self.request.site {
@@ -113,7 +113,7 @@ impl Sheet {
     }
 
     /// Renders the details in the app's order, required ones first.
-    fn render_details(&self) -> Markup {
+    fn render_details(&self) -> Html {
         let (mut details, has_more) = self.details();
         let optional = Vec::from_iter(details.extract_if(.., |detail| !detail.is_required));
 
@@ -210,7 +210,7 @@ impl Sheet {
     }
 
     /// The style sheet hides the lines that the chosen country lacks, by its option's classes.
-    fn render_country(&self) -> Markup {
+    fn render_country(&self) -> Html {
         html! {
             label.field {
                 span { (self.say("page-field-country")) }
@@ -228,7 +228,7 @@ impl Sheet {
     }
 }
 
-fn render_field(name: &str, label: &str, input_type: &str, autocomplete: &str) -> Markup {
+fn render_field(name: &str, label: &str, input_type: &str, autocomplete: &str) -> Html {
     html! {
         label.field for=(name) {
             span { (label) }

@@ -1,6 +1,11 @@
 //! Builds the swarm: TCP with Noise and yamux, under the relay's lasting key, for linked relays
 //! alone.
 
+#![expect(
+    unreachable_code,
+    reason = "libp2p's derive passes on events that cannot occur"
+)]
+
 use std::{
     collections::HashSet,
     io,

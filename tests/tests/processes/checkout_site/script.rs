@@ -10,6 +10,7 @@ use std::{
 use allod_harness::{
     BackgroundCommand, Engine, World,
     browser::{Browser, BrowserSetup},
+    outcome::Outcome,
     require_tools, root,
 };
 use allod_protocol::model::{id::GrantId, parcel_code::ParcelCode};
@@ -39,7 +40,7 @@ impl Site {
             let form = form.unwrap();
             fs::copy(form.path(), www.join(form.file_name())).unwrap();
         }
-        copy_react(&www);
+        bundle_react(&www);
 
         let mut server = BackgroundCommand::start(
             Command::new("python3")
@@ -107,14 +108,25 @@ impl Site {
     }
 }
 
-/// Copies React from where `npm install -g react react-dom` leaves it.
-fn copy_react(www: &Path) {
-    let modules = Command::new("npm").args(["root", "-g"]).output().unwrap();
-    let modules = String::from_utf8(modules.stdout).unwrap();
-    for name in ["react", "react-dom"] {
-        let file = format!("{}/{name}/umd/{name}.production.min.js", modules.trim());
-        fs::copy(file, www.join(format!("{name}.js"))).expect("this test needs React 18");
-    }
+/// Makes one script of React, from where `npm install -g react react-dom` leaves it.
+fn bundle_react(www: &Path) {
+    require_tools(&["npm", "esbuild"]);
+    let run = |command: &mut Command| {
+        Outcome::from_command(command, b"")
+            .expect_success()
+            .stdout_text()
+    };
+    let modules = run(Command::new("npm").args(["root", "--global"]));
+    let script = www.join("react.js");
+    let entry = "window.React = require('react'); window.ReactDOM = require('react-dom/client');";
+    fs::write(&script, entry).unwrap();
+
+    let mut esbuild = Command::new("esbuild");
+    esbuild.env("NODE_PATH", modules.trim());
+    // A global `react-dom` has its own copy of `react`, and hooks fail if a page has two.
+    esbuild.arg(format!("--alias:react={}/react", modules.trim()));
+    esbuild.args(["--bundle", "--minify"]).arg(&script);
+    fs::write(&script, run(&mut esbuild)).unwrap();
 }
 
 /// A code that the engine has made.

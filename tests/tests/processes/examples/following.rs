@@ -112,15 +112,14 @@ fn a_shop_follows_its_customers_in_python() {
 fn a_shop_follows_its_customers_in_typescript() {
     require_tools(&["node", "npm", "tsc"]);
     let packages = run_tool(Command::new("npm").args(["root", "--global"]));
-    let built = tempfile::tempdir().unwrap();
+    let example = source("docs/examples/follow_customers.mts");
     let mut tsc = Command::new("tsc");
     tsc.args(["--strict", "--module", "nodenext", "--types", "node"]);
     tsc.arg("--typeRoots");
     tsc.arg(Path::new(packages.trim()).join("@types"));
-    tsc.arg("--outDir").arg(built.path());
-    run_tool(tsc.arg(source("docs/examples/follow_customers.mts")));
+    run_tool(tsc.arg("--noEmit").arg(&example));
 
-    follows_the_feed("node", &built.path().join("follow_customers.mjs"));
+    follows_the_feed("node", &example);
 }
 
 /// Builds the example in Rust, and returns its program.

@@ -11,7 +11,7 @@ use allod_platform::sandbox::{Allowance, Job, Limits, MIB, Parent, Stopped, Stre
 use allod_protocol::model::value::Date;
 use allod_text::untrusted::plain;
 use flate2::read::GzDecoder;
-use mail_parser::{Message, MimeHeaders, PartType};
+use mail_parser::{MessageRef, PartKind};
 use memchr::memmem;
 use serde::{Deserialize, Serialize};
 use zip::ZipArchive;
@@ -179,28 +179,27 @@ impl Unwrapped {
             reading,
             ..Self::default()
         };
-        unwrapped.open_mail(&mail, Nesting::Outermost, 0);
+        unwrapped.open_mail(mail.root(), Nesting::Outermost, 0);
         unwrapped
     }
 
     /// Looks for documents in each part of a mail, and in attached mails. `depth` is the number of
-    /// wrappings around this mail. A part that is encrypted or can't be decoded sets
-    /// `has_closed_part`.
-    fn open_mail(&mut self, mail: &Message<'_>, nesting: Nesting, depth: usize) {
+    /// wrappings around this mail. A part that is encrypted sets `has_closed_part`.
+    fn open_mail(&mut self, mail: MessageRef<'_>, nesting: Nesting, depth: usize) {
         let is_enclosed = nesting == Nesting::Enclosed;
-        for part in &mail.parts {
+        for part in mail.parts() {
             let name = part.attachment_name().unwrap_or_default().to_owned();
             let media = mime::media_type(part);
-            match (&part.body, mime::part_bytes(mail, part)) {
-                (PartType::Multipart(_), _) => {}
-                (PartType::Message(inner), _) if depth < DEPTH_MAX => {
+            match part.kind() {
+                PartKind::Multipart => {}
+                PartKind::Message(inner) if depth < DEPTH_MAX => {
                     self.open_mail(inner, Nesting::Enclosed, depth + 1);
                 }
-                (_, Some(bytes)) if !media.ends_with("pkcs7-mime") => {
+                _ if !media.ends_with("pkcs7-mime") => {
                     let file = Attachment {
                         name,
                         is_enclosed,
-                        bytes,
+                        bytes: part.decoded().into_owned(),
                         is_invoice: false,
                     };
                     self.open_file(file, depth);
@@ -249,7 +248,7 @@ impl Unwrapped {
         } else if is_mail()
             && let Some(mail) = mime::parse(bytes)
         {
-            self.open_mail(&mail, Nesting::Enclosed, depth + 1);
+            self.open_mail(mail.root(), Nesting::Enclosed, depth + 1);
         } else {
             // A PDF that is still encoded was uuencoded, or its part has a broken boundary or
             // header. The two markers are `%PDF-` in Base64 and in uuencoding.

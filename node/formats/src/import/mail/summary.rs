@@ -9,7 +9,6 @@ use std::io::{self, Cursor, Read, Seek};
 use allod_api::Sender;
 use allod_platform::sandbox::{Job, Parent, Sandbox, Stopped, Stream};
 use allod_text::{sender_names::registered_domain, untrusted::plain};
-use mail_parser::{MimeHeaders, PartType};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
@@ -222,10 +221,10 @@ fn list_files(mail: &[u8]) -> Vec<String> {
         return Vec::new();
     };
 
-    let files = mail.parts.iter().filter(|part| {
-        let media_type = mime::media_type(part);
+    let files = mail.root().parts().filter(|part| {
+        let media_type = mime::media_type(*part);
         match media_type.split_once('/').unwrap_or_default() {
-            _ if matches!(part.body, PartType::Multipart(_)) => false,
+            _ if part.is_multipart() => false,
             ("text", "plain" | "html") => part.attachment_name().is_some(),
             (kind, _) => !["image", "audio", "video"].contains(&kind),
         }

@@ -6,7 +6,7 @@
 use allod_api::{FieldJson, ListAddresses, SetAddress, Text};
 use allod_messages::fields::ME;
 use allod_text::address::Address;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::framework::{
     Choice, Field, FormData, PageContext, PageError,
@@ -75,7 +75,7 @@ impl Destination {
     }
 
     /// Renders the choice. `sent` is its form, if that is shown again.
-    pub fn render(&self, sent: Option<&FormData>) -> Markup {
+    pub fn render(&self, sent: Option<&FormData>) -> Html {
         let is_elsewhere = sent.is_some_and(|sent| sent.has(ELSEWHERE));
         let elsewhere = |label: &'static str| {
             Choice::checkbox(ELSEWHERE, ELSEWHERE, "yes")
@@ -120,7 +120,7 @@ impl Destination {
 
     /// Renders her home as one choice among the others, for an earlier order that may have been a
     /// gift. Only the record that is `known` to be that order's is chosen.
-    pub fn render_all(&self, known: Option<&str>, sent: Option<&FormData>) -> Markup {
+    pub fn render_all(&self, known: Option<&str>, sent: Option<&FormData>) -> Html {
         let chosen = sent.map_or(known.unwrap_or_default(), |sent| sent.value("address"));
         let name_field = if self.has_home() { RECIPIENT } else { NAME };
         let recipient = sent.map_or("", |sent| sent.value(name_field));
@@ -148,7 +148,7 @@ impl Destination {
     }
 
     /// Renders her other addresses to choose from, and the `form` for a new one.
-    fn render_others(&self, sent: Option<&FormData>, form: Markup) -> Markup {
+    fn render_others(&self, sent: Option<&FormData>, form: Html) -> Html {
         if self.others.is_empty() {
             return form;
         }
@@ -156,7 +156,7 @@ impl Destination {
         self.render_choices(chosen, sent, form)
     }
 
-    fn render_choices(&self, chosen: &str, sent: Option<&FormData>, form: Markup) -> Markup {
+    fn render_choices(&self, chosen: &str, sent: Option<&FormData>, form: Html) -> Html {
         html! {
             @for (index, saved) in self.others.iter().enumerate() {
                 @let id = format!("address{index}");
@@ -186,7 +186,7 @@ impl Destination {
         context: &PageContext,
         sent: &FormData,
         here: &str,
-    ) -> Result<Result<String, Markup>, PageError> {
+    ) -> Result<Result<String, Html>, PageError> {
         let plan = match self.read(sent) {
             Ok(plan) => plan,
             Err(mistake) => return Ok(Err(mistake)),
@@ -207,7 +207,7 @@ impl Destination {
         Ok(Ok(plan.record))
     }
 
-    fn read<'f>(&self, sent: &'f FormData) -> Result<Plan<'f>, Markup> {
+    fn read<'f>(&self, sent: &'f FormData) -> Result<Plan<'f>, Html> {
         let typed_name = |field: &str| {
             sent.non_empty(field)
                 .ok_or_else(|| failure_text("order-no-recipient"))

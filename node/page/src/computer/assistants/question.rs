@@ -14,7 +14,7 @@ use allod_protocol::{
     step::command::AskState,
 };
 use allod_text::time_text;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::shared_markup::{self, clock_text, goes_to, may_keep, mistake_text, passphrase_field};
 use crate::{
@@ -53,7 +53,7 @@ fn value_at(detail: &AskDetailJson, path: &str) -> Option<String> {
 pub fn screen(
     context: &PageContext,
     detail: &AskDetailJson,
-    sent: Option<(&FormData, Markup)>,
+    sent: Option<(&FormData, Html)>,
 ) -> PageResult {
     let ask = &detail.ask;
     let id = &ask.ask;
@@ -82,7 +82,7 @@ pub fn screen(
 }
 
 /// Renders a checkbox for each detail that is asked for. A sensitive one starts unticked.
-fn render_details(detail: &AskDetailJson, sent: Option<&FormData>) -> Markup {
+fn render_details(detail: &AskDetailJson, sent: Option<&FormData>) -> Html {
     html! {
         fieldset.card.asked {
             legend.unseen { (say("page-ask-details")) }
@@ -104,7 +104,7 @@ fn render_details(detail: &AskDetailJson, sent: Option<&FormData>) -> Markup {
 }
 
 /// Renders the choice between at most an hour and, if there is one, a longer loan.
-fn render_durations(detail: &AskDetailJson) -> Markup {
+fn render_durations(detail: &AskDetailJson) -> Html {
     let minutes = detail
         .agent
         .as_ref()
@@ -134,7 +134,7 @@ fn confirm_longer_screen(
     detail: &AskDetailJson,
     sent: &FormData,
     end: Timestamp,
-    mistake: Option<Markup>,
+    mistake: Option<Html>,
 ) -> PageResult {
     let AskJson { ask: id, peer, .. } = &detail.ask;
     let title = msg!("agent-longer-ask", peer, until = clock_text(end));

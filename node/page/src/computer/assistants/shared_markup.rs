@@ -5,7 +5,7 @@ use allod_client::ClientError;
 use allod_messages::{assistants::text::value_for_assistant, fields};
 use allod_protocol::model::{answer::SOURCE_COMPUTED, time::Timestamp};
 use allod_text::time_text;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     framework::{Field, PageContext, PageError, bdi, company_path, parts::*},
@@ -27,7 +27,7 @@ pub fn format_value(field: &FieldJson) -> String {
 }
 
 /// Says where what the assistant reads goes.
-pub fn goes_to(runs_at: &str) -> Markup {
+pub fn goes_to(runs_at: &str) -> Html {
     let id = if runs_at == RUNS_HERE {
         "agent-runs-here"
     } else {
@@ -37,7 +37,7 @@ pub fn goes_to(runs_at: &str) -> Markup {
 }
 
 /// Says who may keep what the assistant has read.
-pub fn may_keep(runs_at: &str) -> Markup {
+pub fn may_keep(runs_at: &str) -> Html {
     if runs_at == RUNS_HERE {
         say("agent-keeps-here")
     } else {
@@ -56,7 +56,7 @@ pub fn clock_text(at: Timestamp) -> String {
 }
 
 /// Renders the passphrase field, below the form's error if there is one.
-pub fn passphrase_field(label: impl Phrase, mistake: Option<Markup>) -> Markup {
+pub fn passphrase_field(label: impl Phrase, mistake: Option<Html>) -> Html {
     html! {
         @if let Some(mistake) = &mistake { p.note.bad #said role="alert" { (mistake) } }
         (Field::passphrase("pass", label).render_invalid_if(mistake.is_some()))
@@ -64,7 +64,7 @@ pub fn passphrase_field(label: impl Phrase, mistake: Option<Markup>) -> Markup {
 }
 
 /// Returns the error that a form shows when the node refuses it.
-pub fn mistake_text(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
+pub fn mistake_text(context: &PageContext, error: &ClientError) -> Result<Html, PageError> {
     match error {
         ClientError::Rejected(error) if error.id == ErrorId::WrongPassphrase => {
             Ok(say("agent-wrong"))

@@ -7,12 +7,12 @@ use std::ops::Deref;
 use allod_api::{BillState, DocumentJson, InstalmentState, Standing};
 use allod_finance::days_between;
 use allod_messages::{
-    Message,
+    HtmlExt, Message,
     bills::Worded,
     insights::figures::{parse_day, parse_number},
 };
 use jiff::civil::Date;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use rust_decimal::Decimal;
 
 use crate::framework::{Locale, bdi, parts::*, timestamp_of};
@@ -197,19 +197,19 @@ impl<'b> Bill<'b> {
     }
 
     /// Renders the name that it gives itself, if it is listed under its sender.
-    pub fn render_claim(&self) -> Markup {
+    pub fn render_claim(&self) -> Html {
         let listed = self.listed_name();
         let is_listed_as = |name: &str| listed.split(" via ").next() == Some(name);
         match &self.author {
             Some(name) if self.standing != Standing::Confirmed && !is_listed_as(name) => {
                 say(msg!("documents-as", name))
             }
-            _ => Markup::default(),
+            _ => Html::default(),
         }
     }
 
     /// Renders in a few words why it is suspect or has to be checked.
-    pub fn render_doubt(&self) -> Markup {
+    pub fn render_doubt(&self) -> Html {
         match (self.suspicion(), self.join_note_id()) {
             (Some(reason), _) => say(reason),
             (None, Some(id)) => self.say(id),
@@ -218,17 +218,17 @@ impl<'b> Bill<'b> {
     }
 
     /// Renders which of its instalments is due, if it has some.
-    pub fn render_due_instalment(&self) -> Markup {
+    pub fn render_due_instalment(&self) -> Html {
         let mut states = self.instalments.iter().map(|instalment| instalment.state);
         let Some(position) = states.position(InstalmentState::is_open) else {
-            return Markup::default();
+            return Html::default();
         };
         let total = self.instalments.len();
         say(msg!("documents-instalment", number = position + 1, total))
     }
 
     /// Renders what its newest document changed, if any did.
-    pub fn render_last_change(&self) -> Markup {
+    pub fn render_last_change(&self) -> Html {
         let change = self.changes.last();
         join_with_dots(
             change
@@ -238,7 +238,7 @@ impl<'b> Bill<'b> {
         )
     }
 
-    pub fn render_badge(&self) -> Markup {
+    pub fn render_badge(&self) -> Html {
         match self.status {
             Status::Suspect => icon_badge(Tone::Danger, Icon::Warning),
             Status::Scam => icon_badge(Tone::Plain, Icon::Warning),
@@ -249,7 +249,7 @@ impl<'b> Bill<'b> {
     }
 
     /// The tone and the text of its status.
-    pub fn status_tag(&self) -> (Tone, Markup) {
+    pub fn status_tag(&self) -> (Tone, Html) {
         let (tone, id) = match self.status {
             Status::Suspect => (Tone::Danger, "documents-tag-scam"),
             Status::Scam => (Tone::Plain, "documents-tag-reported"),
@@ -266,20 +266,20 @@ impl<'b> Bill<'b> {
             }
             Status::Paid => (Tone::Good, "documents-tag-settled"),
             Status::Earlier => (Tone::Ask, "documents-tag-earlier"),
-            Status::NoBill => return (Tone::Plain, self.type_name().render()),
+            Status::NoBill => return (Tone::Plain, self.type_name().to_html()),
         };
         (tone, say(id))
     }
 }
 
 /// Joins the short parts of a line, and leaves out the empty ones.
-pub fn join_with_dots(parts: impl IntoIterator<Item = Markup>) -> Markup {
-    let parts = parts.into_iter().filter(|part| !part.0.is_empty());
+pub fn join_with_dots(parts: impl IntoIterator<Item = Html>) -> Html {
+    let parts = parts.into_iter().filter(|part| !part.is_empty());
     html! { @for (index, part) in parts.enumerate() { @if index > 0 { " · " } (part) } }
 }
 
 /// Renders a text that somebody wrote, or nothing.
-pub fn render_optional(text: Option<impl AsRef<str>>) -> Markup {
+pub fn render_optional(text: Option<impl AsRef<str>>) -> Html {
     text.map(|text| bdi(text.as_ref())).unwrap_or_default()
 }
 

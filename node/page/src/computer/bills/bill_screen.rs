@@ -11,7 +11,7 @@ use allod_messages::{
     plain,
     statements::as_of,
 };
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     bill::{Bill, LIST_PATH, Status, WAITING_PATH, is_typed},
@@ -91,7 +91,7 @@ fn build_header(context: &PageContext, bill: &Bill<'_>) -> PageHeader {
         }
     };
 
-    let paid_form = |button: Markup| context.post_form(bill.path() + "/paid", button);
+    let paid_form = |button: Html| context.post_form(bill.path() + "/paid", button);
     let undo_button =
         |text: &'static str| html! { (hidden_field("undo", "true")) (main_button(text)) };
     let mut header = PageHeader::new(bdi(&bill.listed_name()))
@@ -198,28 +198,28 @@ fn build_figures(bill: &Bill<'_>) -> Vec<Figure> {
 }
 
 /// Renders the field for the due day of a bill that names none.
-fn render_due_question(context: &PageContext, bill: &Bill<'_>) -> Markup {
+fn render_due_question(context: &PageContext, bill: &Bill<'_>) -> Html {
     if !bill.lacks_due_day() {
-        return Markup::default();
+        return Html::default();
     }
 
     let fields = html! {
-        (Field::date("day", "documents-label-due", "").render())
+        (Field::date("day", "documents-label-due", "").to_html())
         (secondary_submit("page-save"))
     };
     Card::new("documents-ask-due")
         .id("due-day")
         .part(context.part_form(bill.path() + "/due", fields))
-        .render()
+        .to_html()
 }
 
 /// Renders the question whether a payment that fits is this bill's.
-fn render_payment_question(context: &PageContext, bill: &Bill<'_>) -> Markup {
+fn render_payment_question(context: &PageContext, bill: &Bill<'_>) -> Html {
     let Some(payment) = &bill.paid_by else {
-        return Markup::default();
+        return Html::default();
     };
     if !bill.is_guessed("paid_by") {
-        return Markup::default();
+        return Html::default();
     }
 
     let buttons = html! {
@@ -235,7 +235,7 @@ fn render_payment_question(context: &PageContext, bill: &Bill<'_>) -> Markup {
         .id("paid")
         .link(record_path(payment), "documents-see-payment")
         .padded(content)
-        .render()
+        .to_html()
 }
 
 fn build_details(context: &PageContext, bill: &Bill<'_>, grants: &OpenGrants) -> Card {
@@ -263,7 +263,7 @@ fn build_details(context: &PageContext, bill: &Bill<'_>, grants: &OpenGrants) ->
     card
 }
 
-fn render_amount_facts(bill: &Bill<'_>) -> Markup {
+fn render_amount_facts(bill: &Bill<'_>) -> Html {
     let field = |name: &str, label: &'static str| {
         html! { @if let Some(value) = bill.formatted(name) { (fact(label, bdi(&value))) } }
     };
@@ -288,7 +288,7 @@ fn render_amount_facts(bill: &Bill<'_>) -> Markup {
 }
 
 /// Renders a bill's accounts. Only those that make it suspect are red.
-fn render_accounts(bill: &Bill<'_>, accounts: &str) -> Markup {
+fn render_accounts(bill: &Bill<'_>, accounts: &str) -> Html {
     let is_suspect = has_suspect_warning(bill, BillWarning::AccountChanged);
     let is_demanded = has_suspect_warning(bill, BillWarning::TransferDemand);
     html! {
@@ -307,7 +307,7 @@ fn has_suspect_warning(bill: &Bill<'_>, warning: BillWarning) -> bool {
 }
 
 /// Renders whom it is from. A sender who only uses a company's name gets no link to that company.
-fn render_origin_facts(bill: &Bill<'_>) -> Markup {
+fn render_origin_facts(bill: &Bill<'_>) -> Html {
     html! {
         @if bill.standing != Standing::Confirmed {
             @if let Some(name) = bill.author.as_ref().or(bill.claims.as_ref()) {
@@ -334,7 +334,7 @@ fn render_origin_facts(bill: &Bill<'_>) -> Markup {
     }
 }
 
-fn render_payment_fact(bill: &Bill<'_>) -> Markup {
+fn render_payment_fact(bill: &Bill<'_>) -> Html {
     let is_unpaid = bill.state == BillState::Due;
     let value = match (bill.paid_id(), &bill.paid_by) {
         (Some(id), Some(payment)) if bill.is_settled() => {
@@ -349,20 +349,20 @@ fn render_payment_fact(bill: &Bill<'_>) -> Markup {
             )),
             None => link_to("/import", "statements-ask-first"),
         },
-        _ => return Markup::default(),
+        _ => return Html::default(),
     };
     fact("documents-label-payment", value)
 }
 
 /// Renders the companies that have some of its details.
-fn render_holders_fact(bill: &Bill<'_>, grants: &OpenGrants) -> Markup {
+fn render_holders_fact(bill: &Bill<'_>, grants: &OpenGrants) -> Html {
     let (kind, id, _) = split_path(&bill.document);
     let holdings = grants.holdings_matching(|selector| {
         let (lent_kind, lent_id, _) = split_path(selector);
         lent_kind == kind && [id, "*"].contains(&lent_id)
     });
     if holdings.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
     fact(
         "documents-lent-to",

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use allod_api::{DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DocumentJson};
 use allod_messages::bills::as_taken;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::bill::Bill;
 use crate::framework::{Field, FormData, PageContext, Select, parts::*, warning_span};
@@ -16,20 +16,16 @@ pub struct Refused<'f> {
 }
 
 /// Renders the folded form with all that was read.
-pub fn render_form(
-    context: &PageContext,
-    bill: &Bill<'_>,
-    refused: Option<&Refused<'_>>,
-) -> Markup {
+pub fn render_form(context: &PageContext, bill: &Bill<'_>, refused: Option<&Refused<'_>>) -> Html {
     let value_of = |name: &str| match (refused, bill.field_value(name)) {
         (Some(refused), _) => refused.form.value(name).to_owned(),
         (None, Some(amount)) if matches!(name, "amount" | "payable") => locale().amount(amount),
         (None, value) => value.unwrap_or_default().to_owned(),
     };
     let text_field =
-        |name: &str, label: &'static str| Field::text(name, label, &value_of(name)).render();
+        |name: &str, label: &'static str| Field::text(name, label, &value_of(name)).to_html();
     let date_field =
-        |name: &str, label: &'static str| Field::date(name, label, &value_of(name)).render();
+        |name: &str, label: &'static str| Field::date(name, label, &value_of(name)).to_html();
 
     let category = Select::new("category", "documents-label-category")
         .options(DOCUMENT_CATEGORIES.into_iter().zip([

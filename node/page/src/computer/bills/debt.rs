@@ -6,7 +6,7 @@ use allod_api::{
 };
 use allod_messages::bills::id_of;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::bill::{Bill, LIST_PATH, Status, join_with_dots, render_optional};
 use crate::framework::{FormData, PageContext, PageResult, bdi, parts::*, record_path};
@@ -22,7 +22,7 @@ fn document_path(document: &str) -> Url {
 
 /// Renders the question whether it belongs to another bill, or the way to the bill that it belongs
 /// to.
-pub fn render_join_question(context: &PageContext, bill: &Bill<'_>) -> Markup {
+pub fn render_join_question(context: &PageContext, bill: &Bill<'_>) -> Html {
     let action = bill.path() + "/join";
     let card = if let Some(other) = &bill.maybe_part_of {
         let buttons = html! {
@@ -37,9 +37,9 @@ pub fn render_join_question(context: &PageContext, bill: &Bill<'_>) -> Markup {
             .link(document_path(whole), "documents-see-bill")
             .padded(context.actions_form(action, secondary_button("documents-separate")))
     } else {
-        return Markup::default();
+        return Html::default();
     };
-    card.id("join").render()
+    card.id("join").to_html()
 }
 
 /// Renders a card with the documents among `all` that would change this bill after the person's
@@ -88,9 +88,9 @@ pub async fn join(context: PageContext, id: String, form: FormData) -> PageResul
 }
 
 /// Renders the instalments of a bill that is still open.
-pub fn render_instalments(context: &PageContext, bill: &Bill<'_>) -> Markup {
+pub fn render_instalments(context: &PageContext, bill: &Bill<'_>) -> Html {
     if bill.instalments.is_empty() || bill.state != BillState::Due || bill.is_distrusted() {
-        return Markup::default();
+        return Html::default();
     }
 
     let total = bill.instalments.len();
@@ -124,14 +124,14 @@ pub fn render_instalments(context: &PageContext, bill: &Bill<'_>) -> Markup {
         };
         card = card.footer(context.post_form(bill.path() + "/paid", undo));
     }
-    card.render()
+    card.to_html()
 }
 
 /// Renders the documents and the payments in the order of time, unless the details have said it
 /// all.
-pub fn render_history(context: &PageContext, bill: &Bill<'_>) -> Markup {
+pub fn render_history(context: &PageContext, bill: &Bill<'_>) -> Html {
     if bill.documents.is_empty() && bill.payments.len() <= usize::from(bill.is_settled()) {
-        return Markup::default();
+        return Html::default();
     }
 
     let documents = bill
@@ -156,7 +156,7 @@ pub fn render_history(context: &PageContext, bill: &Bill<'_>) -> Markup {
     Card::new("documents-label-documents")
         .id("documents")
         .part(table)
-        .render()
+        .to_html()
 }
 
 fn build_document_line(bill: &Bill<'_>, document: &DocumentSummaryJson) -> TableLine {
@@ -206,7 +206,7 @@ fn build_payment_line(
 }
 
 /// Renders the words that the sandbox took from the document, and the link to its file.
-pub fn render_text(bill: &Bill<'_>) -> Markup {
+pub fn render_text(bill: &Bill<'_>) -> Html {
     let lines = bill
         .text
         .as_text()
@@ -214,7 +214,7 @@ pub fn render_text(bill: &Bill<'_>) -> Markup {
         .filter(|line| !line.trim().is_empty())
         .collect_vec();
     if lines.is_empty() && bill.picture {
-        return Markup::default();
+        return Html::default();
     }
 
     let mut card = Card::new("documents-its-text").id("document");
@@ -230,17 +230,17 @@ pub fn render_text(bill: &Bill<'_>) -> Markup {
             card = card.part(empty_state(
                 Icon::Bill,
                 "documents-no-text",
-                Markup::default(),
+                Html::default(),
             ));
         } else if lines.len() > LINES_SHOWN {
             card = card.footer(footnote("documents-text-cut"));
         }
     }
-    card.render()
+    card.to_html()
 }
 
 /// Renders a document's lines. The cells that hold its amounts or its number are bold.
-fn render_document(bill: &Bill<'_>, lines: &[&str]) -> Markup {
+fn render_document(bill: &Bill<'_>, lines: &[&str]) -> Html {
     let digits_of = |text: &str| String::from_iter(text.chars().filter(char::is_ascii_digit));
     let values = [&bill.amount, &bill.payable, &bill.reference]
         .into_iter()

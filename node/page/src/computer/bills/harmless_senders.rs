@@ -2,7 +2,7 @@
 
 use allod_api::{ConfirmHarmlessSenders, ListSenders, SenderJson};
 use allod_messages::senders::question;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::bill::LIST_PATH;
 use crate::framework::{
@@ -49,7 +49,7 @@ async fn show(context: PageContext) -> PageResult {
     })
 }
 
-fn render_choice(sender: &SenderJson) -> Markup {
+fn render_choice(sender: &SenderJson) -> Html {
     let id = format!("sender-{}", sender.id);
     let evidence = msg!(
         "senders-payments",

@@ -12,7 +12,7 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_messages::{Message, bills::id_of, insights::figures::parse_day};
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     bill::{Bill, LIST_PATH, Status, WAITING_PATH, join_with_dots, render_optional},
@@ -105,7 +105,7 @@ fn is_new(bill: &Bill<'_>) -> bool {
 }
 
 /// Begins the item of one document. A document that may change a bill shares that bill's row.
-fn begin_item(rank: Rank, bill: &Bill<'_>, line: Markup) -> NewsItem {
+fn begin_item(rank: Rank, bill: &Bill<'_>, line: Html) -> NewsItem {
     let matter = match &bill.maybe_part_of {
         Some(whole) if bill.status != Status::Suspect => id_of(&whole.document),
         _ => bill.id(),
@@ -127,7 +127,7 @@ fn begin_item(rank: Rank, bill: &Bill<'_>, line: Markup) -> NewsItem {
     }
 }
 
-fn render_amount(bill: &Bill<'_>) -> Markup {
+fn render_amount(bill: &Bill<'_>) -> Html {
     render_optional(bill.formatted(bill.main_field()))
 }
 
@@ -203,7 +203,7 @@ fn is_changed(bill: &Bill<'_>) -> bool {
 }
 
 /// Returns one item for several open bills.
-fn build_shared_item(rank: Rank, name: Markup, bills: &[&Bill<'_>]) -> NewsItem {
+fn build_shared_item(rank: Rank, name: Html, bills: &[&Bill<'_>]) -> NewsItem {
     let names = join_short_names(bills.iter().map(|bill| bill.listed_name()).unique());
     NewsItem::new(rank, name, LIST_PATH, names)
         .icon(Icon::Bill)
@@ -257,7 +257,7 @@ fn build_counted_item(reader: &NewsContext, bill: &Bill<'_>, is_questioned: bool
     item
 }
 
-fn render_counted_line(bill: &Bill<'_>, is_questioned: bool) -> Markup {
+fn render_counted_line(bill: &Bill<'_>, is_questioned: bool) -> Html {
     let what = match bill.formatted(bill.main_field()) {
         Some(amount) if bill.awaits_statement => {
             let day = bill.formatted("due").unwrap_or_default();

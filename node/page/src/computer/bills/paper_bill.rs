@@ -21,7 +21,7 @@ use axum::{
     routing,
 };
 use jiff::civil::Date;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     computer::offer_form::{FilledForm, Input, Mistake, typed_price},
@@ -229,17 +229,17 @@ fn read_request(sent: &FormData) -> Result<AddPaperBill, Mistake> {
 }
 
 /// Renders a card with a document's photo, if it has one that a browser can show.
-pub fn render_picture(document: &DocumentJson) -> Markup {
+pub fn render_picture(document: &DocumentJson) -> Html {
     match &document.original {
         Some(original) if document.picture => Card::new("paper-bill-picture")
             .padded(render_image(original))
-            .render(),
-        _ => Markup::default(),
+            .to_html(),
+        _ => Html::default(),
     }
 }
 
 /// The photo, as a link to itself in full size.
-fn render_image(fingerprint: &str) -> Markup {
+fn render_image(fingerprint: &str) -> Html {
     let address = Url::new("/documents/photos").segment(fingerprint);
     html! {
         a.photo href=(address.as_str()) target="_blank" {

@@ -7,7 +7,7 @@ use allod_api::{
 };
 use allod_messages::Message;
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     bill::{Bill, LIST_PATH, join_with_dots, render_optional},
@@ -36,7 +36,7 @@ pub fn earlier_question(owed: &OwedJson) -> Message {
 }
 
 /// Renders what the earlier bills come to, and why Allod can't tell whether they are paid.
-pub fn render_earlier_summary(owed: &OwedJson) -> Markup {
+pub fn render_earlier_summary(owed: &OwedJson) -> Html {
     let begin = owed
         .statements_begin
         .as_ref()
@@ -123,7 +123,7 @@ async fn show_earlier(context: PageContext) -> PageResult {
     })
 }
 
-fn render_choice(bill: &Bill<'_>) -> Markup {
+fn render_choice(bill: &Bill<'_>) -> Html {
     let label = join_with_dots([
         bdi(&bill.listed_name()),
         render_optional(bill.day().map(|day| bill.locale.date_text(day))),

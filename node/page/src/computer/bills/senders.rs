@@ -13,7 +13,7 @@ use allod_messages::{
     insights::figures::parse_number,
     senders::{accounts, evidence, odd_account, warnings},
 };
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     bill::{LIST_PATH, render_optional},
@@ -44,7 +44,7 @@ pub fn path_of(sender: &SenderJson) -> String {
 
 /// Renders how many bills a sender has unpaid, their sum and their first due day. With none, it
 /// counts all of its documents.
-pub fn render_summary(sender: &SenderJson) -> Markup {
+pub fn render_summary(sender: &SenderJson) -> Html {
     let locale = locale();
     let count = sender.unpaid.count;
     let first_due = sender.first_due.as_ref().and_then(|day| day.parse().ok());
@@ -102,21 +102,21 @@ fn build_questions(senders: &[SenderJson]) -> Card {
 }
 
 /// Renders the open questions, and the way to all senders.
-pub async fn render_questions(context: &PageContext) -> Result<Markup, PageError> {
+pub async fn render_questions(context: &PageContext) -> Result<Html, PageError> {
     let senders = context.list_optional(ListSenders::new()).await?;
     let to_all = link_to(PATH, "senders-all");
     if senders.is_empty() {
         return Ok(footnote(to_all));
     }
-    Ok(build_questions(&senders).footer(to_all).render())
+    Ok(build_questions(&senders).footer(to_all).to_html())
 }
 
 /// Renders the open questions about senders that may be the company with this id.
-pub async fn render_questions_about(context: &PageContext, id: &str) -> Result<Markup, PageError> {
+pub async fn render_questions_about(context: &PageContext, id: &str) -> Result<Html, PageError> {
     let senders = context
         .list_optional(ListSenders::new().company(id))
         .await?;
-    Ok(build_questions(&senders).render())
+    Ok(build_questions(&senders).to_html())
 }
 
 async fn show_all(context: PageContext) -> PageResult {
@@ -130,7 +130,7 @@ async fn show_all(context: PageContext) -> PageResult {
     senders.sort_by_key(|sender| sender.standing != Standing::Unanswered);
 
     let content = if senders.is_empty() {
-        empty_state(Icon::Mail, "senders-none", Markup::default())
+        empty_state(Icon::Mail, "senders-none", Html::default())
     } else {
         rows(context.current_page(&senders).iter().map(question_row))
     };
@@ -259,7 +259,7 @@ fn build_odd_row(
         .action(context.post_form(path_of(sender), fields))
 }
 
-fn render_facts(sender: &SenderJson) -> Markup {
+fn render_facts(sender: &SenderJson) -> Html {
     let its_documents = Url::new(LIST_PATH).with_param("sender", &sender.id);
     facts(html! {
         @if let (Standing::Confirmed, Some(id)) = (sender.standing, &sender.company_id) {
@@ -311,7 +311,7 @@ async fn answer(context: PageContext, id: String, form: FormData) -> PageResult 
     Ok(context.redirect_with_message(then, message))
 }
 
-fn scam_notice(reasons: Markup) -> Notice {
+fn scam_notice(reasons: Html) -> Notice {
     Notice::warning(html! { (reasons) (say("documents-advice")) }).title("documents-scam-title")
 }
 
@@ -332,9 +332,9 @@ pub fn render_scam_notice(bill: &Worded<'_>) -> Notice {
 pub async fn render_confirmation(
     context: &PageContext,
     document: &DocumentJson,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let Some(id) = &document.sender_id else {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     };
     let locale = locale();
     let bill = Worded::new(document, &locale);
@@ -342,7 +342,7 @@ pub async fn render_confirmation(
         let sender = context.call(ShowSender::new(id)).await?;
         let card = Card::new(question(&sender)).id("warnings");
         let card = add_answers(context, card, &sender, &bill.path()).await?;
-        return Ok(card.render());
+        return Ok(card.to_html());
     }
 
     let sender_path = Url::new(PATH).segment(id);
@@ -379,7 +379,7 @@ pub async fn render_confirmation(
         "documents-ask-account"
     };
     let card = Card::new(title).id("warnings");
-    Ok(card.padded(content).part(confirmation).render())
+    Ok(card.padded(content).part(confirmation).to_html())
 }
 
 async fn confirm(context: PageContext, id: String, form: FormData) -> PageResult {

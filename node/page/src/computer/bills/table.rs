@@ -2,7 +2,7 @@
 
 use allod_api::Url;
 use allod_messages::insights::figures::parse_number;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::bill::{Bill, Status, join_with_dots, render_optional};
 use crate::{
@@ -27,7 +27,7 @@ pub fn render_table(
     bills: &[Bill<'_>],
     layout: Layout,
     totals: Vec<TableLine>,
-) -> Markup {
+) -> Html {
     let [name_head, day_head, amount_head] = match layout {
         Layout::Unpaid => [
             "documents-column-from",
@@ -52,7 +52,7 @@ pub fn render_table(
         .number_column(amount_head)
         .lines(bills.iter().map(|bill| build_line(context, bill, layout)))
         .totals(totals)
-        .render()
+        .to_html()
 }
 
 fn build_line(context: &PageContext, bill: &Bill<'_>, layout: Layout) -> TableLine {
@@ -65,7 +65,7 @@ fn build_line(context: &PageContext, bill: &Bill<'_>, layout: Layout) -> TableLi
     };
     let day = match layout {
         Layout::Archive => render_optional(bill.day().map(|day| bill.locale.date_text(day))),
-        _ if bill.is_distrusted() || bill.status == Status::NoBill => Markup::default(),
+        _ if bill.is_distrusted() || bill.status == Status::NoBill => Html::default(),
         _ if bill.lacks_due_day() => link_to(
             bill.due_day_path(),
             with_screen_reader_text("documents-add-due", &name),
@@ -89,7 +89,7 @@ fn build_line(context: &PageContext, bill: &Bill<'_>, layout: Layout) -> TableLi
 }
 
 /// Renders the small line below a document's name.
-fn render_subline(bill: &Bill<'_>, layout: Layout) -> Markup {
+fn render_subline(bill: &Bill<'_>, layout: Layout) -> Html {
     let mut parts = Vec::new();
     if layout == Layout::OfCompany {
         parts.push(render_optional(
@@ -142,7 +142,7 @@ fn add_amount(line: TableLine, bill: &Bill<'_>) -> TableLine {
     line.number_with_hint(bdi(&amount), join_with_dots(hints))
 }
 
-fn build_menu(context: &PageContext, bill: &Bill<'_>, name: Markup) -> Menu {
+fn build_menu(context: &PageContext, bill: &Bill<'_>, name: Html) -> Menu {
     let mut menu = Menu::new(name);
     if bill.is_to_pay() || bill.status == Status::Earlier {
         let fields = html! {

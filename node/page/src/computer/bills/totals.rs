@@ -2,17 +2,17 @@
 
 use allod_api::{OwedAmountJson, OwedJson, OwedSumJson};
 use allod_messages::{insights::figures::parse_number, statements::as_of};
-use maud::Markup;
+use maud::Html;
 
 use super::bill::{LIST_PATH, join_with_dots};
 use crate::framework::parts::*;
 
 /// Renders a sum's amounts, one for each currency.
-pub fn render_amounts(sum: &OwedSumJson) -> Markup {
+pub fn render_amounts(sum: &OwedSumJson) -> Html {
     render_money(&sum.amounts)
 }
 
-pub fn render_money(amounts: &[OwedAmountJson]) -> Markup {
+pub fn render_money(amounts: &[OwedAmountJson]) -> Html {
     let amounts = amounts
         .iter()
         .map(|part| locale().money(parse_number(&part.amount), &part.currency));

@@ -2,7 +2,7 @@
 
 use allod_api::{UpcomingJson, UpcomingKind, UpcomingPaymentJson, Url};
 use allod_messages::{bills::upcoming_kind_id, insights::figures::parse_number};
-use maud::{Markup, Render};
+use maud::{Html, ToHtml};
 
 use super::{bill::LIST_PATH, totals::render_money};
 use crate::framework::{bdi, parts::*};
@@ -20,9 +20,9 @@ pub fn build_figure(upcoming: &UpcomingJson) -> Option<Figure> {
     Some(Figure::new(label, render_money(&upcoming.total)).hint(hint))
 }
 
-pub fn render_table(upcoming: &UpcomingJson) -> Markup {
+pub fn render_table(upcoming: &UpcomingJson) -> Html {
     if upcoming.payments.is_empty() {
-        return empty_state(Icon::Check, "documents-upcoming-none", Markup::default());
+        return empty_state(Icon::Check, "documents-upcoming-none", Html::default());
     }
 
     let total = TableLine::new("page-total").cell("").cell("");
@@ -32,7 +32,7 @@ pub fn render_table(upcoming: &UpcomingJson) -> Markup {
         .number_column("documents-label-amount")
         .lines(upcoming.payments.iter().map(build_line))
         .totals([total.number(render_money(&upcoming.total))])
-        .render()
+        .to_html()
 }
 
 fn build_line(payment: &UpcomingPaymentJson) -> TableLine {

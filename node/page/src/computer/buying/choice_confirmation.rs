@@ -6,13 +6,13 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_messages::{
-    answers,
+    HtmlExt, answers,
     fields::{FieldGroup, groups_of_fields, is_own_address, purpose, selector_label},
     terms,
 };
 use allod_protocol::model::relay::ComputedAnswer;
 use allod_text::address::Address;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     offer_card::{render_criterion, render_origin, render_price, render_price_tags},
@@ -87,7 +87,7 @@ pub async fn ask(context: PageContext, id: String, wanted: FormData) -> PageResu
     })
 }
 
-fn render_offer_card(ChoicePreviewJson { offer, .. }: &ChoicePreviewJson) -> Markup {
+fn render_offer_card(ChoicePreviewJson { offer, .. }: &ChoicePreviewJson) -> Html {
     card(facts(html! {
         @if offer.name != offer.from { (fact("quote-requests-column-offer", quoted(&offer.name))) }
         (fact(
@@ -127,9 +127,9 @@ fn disclosure_card(preview: &ChoicePreviewJson) -> Card {
         .part(render_loan_facts(preview))
 }
 
-fn render_loan_facts(preview: &ChoicePreviewJson) -> Markup {
+fn render_loan_facts(preview: &ChoicePreviewJson) -> Html {
     if preview.offer.asks.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
 
     // A computed answer is lent once, and any other detail is kept up to date.
@@ -147,9 +147,9 @@ fn render_loan_facts(preview: &ChoicePreviewJson) -> Markup {
 }
 
 /// What is sensitive, and is marked only once the user ticks it.
-fn render_sensitive_choices(preview: &ChoicePreviewJson, details: &[FieldGroup]) -> Markup {
+fn render_sensitive_choices(preview: &ChoicePreviewJson, details: &[FieldGroup]) -> Html {
     if details.is_empty() && preview.reveals.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
 
     html! {
@@ -172,7 +172,7 @@ fn render_sensitive_choices(preview: &ChoicePreviewJson, details: &[FieldGroup])
 }
 
 /// A box that belongs to the form at the end of the sheet, and adds `selectors` to what is lent.
-fn required_checkbox(id: &str, selectors: Option<&str>, label: Markup) -> Markup {
+fn required_checkbox(id: &str, selectors: Option<&str>, label: Html) -> Html {
     html! {
         label.choice for=(id) {
             input type="checkbox" id=(id) form="choose" name=[selectors.and(Some("only"))] value=[selectors] required;
@@ -182,9 +182,9 @@ fn required_checkbox(id: &str, selectors: Option<&str>, label: Markup) -> Markup
 }
 
 /// The terms of the loan. They are in sight if they are the company's instead of the user's.
-fn render_terms(preview: &ChoicePreviewJson, are_theirs: bool) -> Markup {
+fn render_terms(preview: &ChoicePreviewJson, are_theirs: bool) -> Html {
     if preview.clauses.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
 
     let clauses = numbered(&preview.clauses);
@@ -200,9 +200,9 @@ fn render_terms(preview: &ChoicePreviewJson, are_theirs: bool) -> Markup {
 }
 
 /// Warns of other companies that know the user, and whose relays the choice can't avoid.
-fn render_watchers(preview: &ChoicePreviewJson) -> Markup {
+fn render_watchers(preview: &ChoicePreviewJson) -> Html {
     if preview.watched.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
 
     let text = html! {
@@ -210,7 +210,7 @@ fn render_watchers(preview: &ChoicePreviewJson) -> Markup {
             (msg!("quote-requests-watched", relay = &usage.relay, peer = usage.peer.as_text())) " "
         }
     };
-    Notice::warning(text).render()
+    Notice::warning(text).to_html()
 }
 
 fn render_choice_form(
@@ -218,7 +218,7 @@ fn render_choice_form(
     id: &str,
     wanted: &FormData,
     preview: &ChoicePreviewJson,
-) -> Markup {
+) -> Html {
     let offer = &preview.offer;
     let consequences = html! {
         (say("quote-requests-page-outside"))
@@ -247,7 +247,7 @@ fn render_choice_form(
 }
 
 /// Says who sees the user's IP address when the choice leaves.
-fn render_connection_line(preview: &ChoicePreviewJson) -> Markup {
+fn render_connection_line(preview: &ChoicePreviewJson) -> Html {
     let line = html! {
         @if let Some(site) = &preview.site { (msg!("quote-requests-page-asks-site", site)) " " }
         @if !preview.relays.is_empty() {
@@ -255,7 +255,7 @@ fn render_connection_line(preview: &ChoicePreviewJson) -> Markup {
         }
         @if preview.introduced_as.is_some() { (say_about("quote-requests-page-connects", seller(&preview.offer))) }
     };
-    html! { @if !line.0.is_empty() { (footnote(line)) } }
+    html! { @if !line.is_empty() { (footnote(line)) } }
 }
 
 /// The form for what is asked for and has no value yet. Saving it lends nothing.
@@ -264,7 +264,7 @@ fn render_missing_form(
     id: &str,
     wanted: &FormData,
     preview: &ChoicePreviewJson,
-) -> Markup {
+) -> Html {
     let missing = as_strs(&preview.missing);
     let (computed, typed): (Vec<&str>, Vec<&str>) = missing
         .iter()

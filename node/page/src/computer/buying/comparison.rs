@@ -7,9 +7,9 @@ use allod_api::{
     CompareOffers, ComparedJson, ComparisonJson, QuoteRequestJson, RelayUseJson, SetFields,
     SetItemJson, YEARLY_KWH,
 };
-use allod_messages::buying;
+use allod_messages::{HtmlExt, buying};
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     monthly_chart,
@@ -78,7 +78,7 @@ async fn render_screen(context: PageContext, id: String, wrong_kwh: Option<&str>
         (next_steps)
         (usage.questions)
         @if shown.is_empty() {
-            (card(empty_state(Icon::Offer, "quote-requests-page-no-offers", Markup::default())))
+            (card(empty_state(Icon::Offer, "quote-requests-page-no-offers", Html::default())))
         } @else {
             div.columns.compared {
                 @for offer in shown {
@@ -90,8 +90,8 @@ async fn render_screen(context: PageContext, id: String, wrong_kwh: Option<&str>
         (monthly_chart::render(&context, &comparison, shown).unwrap_or_default())
         @if quote_request.is_open() {
             (even_sides(
-                more_offers_card(&comparison, can_publish).part(companies_to_follow).render(),
-                details.render(),
+                more_offers_card(&comparison, can_publish).part(companies_to_follow).to_html(),
+                details.to_html(),
             ))
         } @else {
             (details)
@@ -167,7 +167,7 @@ fn render_header(quote_request: &QuoteRequestJson) -> PageHeader {
 
 /// Says what the quote request or its choice waits for, or why the choice failed. It is empty if
 /// all is well.
-fn render_notice(context: &PageContext, quote_request: &QuoteRequestJson) -> Markup {
+fn render_notice(context: &PageContext, quote_request: &QuoteRequestJson) -> Html {
     let mut sentences = Vec::new();
     if let Some(choice) = &quote_request.choice
         && (choice.because.is_some()
@@ -186,12 +186,12 @@ fn render_notice(context: &PageContext, quote_request: &QuoteRequestJson) -> Mar
     sentences.extend(still_listed_message(quote_request));
 
     if sentences.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
 
     let text = join_sentences(&sentences);
     if failed_choice(quote_request).is_some() {
-        return Notice::warning(text).render();
+        return Notice::warning(text).to_html();
     }
 
     let cancel_path = quote_request_path(&quote_request.quote_request).literal_segment("cancel");
@@ -203,7 +203,7 @@ fn render_notice(context: &PageContext, quote_request: &QuoteRequestJson) -> Mar
             }
         }
     };
-    Notice::new(Icon::Clock, text).action(cancel_form).render()
+    Notice::new(Icon::Clock, text).action(cancel_form).to_html()
 }
 
 /// Who has the quote request, which relays were asked, and what the prices are based on.
@@ -211,7 +211,7 @@ fn details_card(
     comparison: &ComparisonJson,
     shown: &[ComparedJson],
     last_asked: &[RelayUseJson],
-    usage_corrections: Markup,
+    usage_corrections: Html,
 ) -> Card {
     let ComparisonJson {
         quote_request,
@@ -228,7 +228,7 @@ fn details_card(
         @if quote_request.is_open() {
             (fact(
                 "quote-requests-column-sent",
-                if recipients.0.is_empty() { say("quote-requests-page-nobody") } else { recipients },
+                if recipients.is_empty() { say("quote-requests-page-nobody") } else { recipients },
             ))
         }
         @if !asked.is_empty() {

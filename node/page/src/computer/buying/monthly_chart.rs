@@ -3,7 +3,7 @@
 use allod_api::{ComparedJson, ComparisonJson, MonthCostJson};
 use allod_messages::insights::figures::{format_month, parse_day};
 use itertools::chain;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::parts::{offer_title, quote_request_path};
 use crate::{
@@ -17,7 +17,7 @@ pub fn render(
     context: &PageContext,
     comparison: &ComparisonJson,
     shown: &[ComparedJson],
-) -> Option<Markup> {
+) -> Option<Html> {
     let has_months = |offer: &&ComparedJson| !offer.months.is_empty() && !offer.other_currency;
     let base = comparison
         .items
@@ -92,5 +92,5 @@ pub fn render(
         .id("months")
         .hint(sides)
         .part(offer_tabs);
-    Some(card.padded(chart.draw()).render())
+    Some(card.padded(chart.draw()).to_html())
 }

@@ -11,10 +11,10 @@ use allod_finance::{
     offer::facts::for_category,
     tariff::{PricingError, Verdict},
 };
-use allod_messages::{buying, fields};
+use allod_messages::{HtmlExt, buying, fields};
 use allod_protocol::model::{relay::ComputedAnswer, value::Type};
 use itertools::{Itertools, chain};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use rust_decimal::Decimal;
 use serde_json::Value;
 
@@ -53,7 +53,7 @@ pub fn offer_card(
     let price = html! {
         (footnote("quote-requests-page-first-year"))
         p.value { b { (render_price(offer)) } }
-        @if !tags.0.is_empty() { p.marks { (tags) } }
+        @if !tags.is_empty() { p.marks { (tags) } }
         @if let Some(id) = unpriced_reason_id(offer) { (footnote(id)) }
     };
 
@@ -68,24 +68,24 @@ pub fn offer_card(
 }
 
 /// The cost of the first year.
-pub fn render_price(offer: &ComparedJson) -> Markup {
+pub fn render_price(offer: &ComparedJson) -> Html {
     let Some(price) = &offer.price else {
         return say("quote-requests-page-no-price");
     };
     render_amount(offer, price.number, &price.currency)
 }
 
-fn render_amount(offer: &ComparedJson, number: Decimal, currency: &str) -> Markup {
+fn render_amount(offer: &ComparedJson, number: Decimal, currency: &str) -> Html {
     let price = locale().money(number, currency);
     if offer.estimated {
         say(msg!("quote-requests-cell-about", price))
     } else {
-        price.render()
+        price.to_html()
     }
 }
 
 /// Tags that say how the price compares, and what it leaves out.
-pub fn render_price_tags(offer: &ComparedJson) -> Markup {
+pub fn render_price_tags(offer: &ComparedJson) -> Html {
     html! {
         @if offer.eligible && !offer.current {
             @if let Some(saving) = &offer.saves { (render_saving_tag(offer, saving)) }
@@ -96,7 +96,7 @@ pub fn render_price_tags(offer: &ComparedJson) -> Markup {
     }
 }
 
-fn render_saving_tag(offer: &ComparedJson, saving: &OfferAmount) -> Markup {
+fn render_saving_tag(offer: &ComparedJson, saving: &OfferAmount) -> Html {
     let amount = render_amount(offer, saving.number.abs(), &saving.currency);
     match saving.number.cmp(&Decimal::ZERO) {
         Ordering::Greater => capitalised_tag(Tone::Good, msg!("quote-requests-page-saves", amount)),
@@ -106,7 +106,7 @@ fn render_saving_tag(offer: &ComparedJson, saving: &OfferAmount) -> Markup {
 }
 
 /// A tag for the chosen offer, and for what the user has now.
-fn render_role_tag(quote_request: &QuoteRequestJson, offer: &ComparedJson) -> Markup {
+fn render_role_tag(quote_request: &QuoteRequestJson, offer: &ComparedJson) -> Html {
     let has_switched = quote_request
         .switch
         .as_ref()
@@ -118,7 +118,7 @@ fn render_role_tag(quote_request: &QuoteRequestJson, offer: &ComparedJson) -> Ma
     } else if offer.current {
         capitalised_tag(Tone::Plain, "quote-requests-cell-current")
     } else {
-        Markup::default()
+        Html::default()
     }
 }
 
@@ -132,7 +132,7 @@ fn unpriced_reason_id(offer: &ComparedJson) -> Option<&'static str> {
     }
 }
 
-fn not_stated() -> Markup {
+fn not_stated() -> Html {
     muted_text("offers-not-stated")
 }
 
@@ -141,7 +141,7 @@ fn render_stated_facts(
     quote_request: &QuoteRequestJson,
     shown: &[ComparedJson],
     offer: &ComparedJson,
-) -> Markup {
+) -> Html {
     let known = quote_request
         .category
         .known()
@@ -154,7 +154,7 @@ fn render_stated_facts(
     html! {
         @for kind in known.iter().filter(|kind| names().contains(&kind.name)) {
             @let value = offer.facts.get(&kind.name).map(|value| render_stated_value(offer, kind.of, value));
-            (fact(kind.label(lang()).render(), value.unwrap_or_else(not_stated)))
+            (fact(kind.label(lang()).to_html(), value.unwrap_or_else(not_stated)))
         }
         @if names().any(is_other) {
             (fact("quote-requests-page-row-other", html! {
@@ -168,8 +168,8 @@ fn render_stated_facts(
 }
 
 /// Who can choose the offer, what they lend, and whom it is from.
-fn render_conditions(shown: &[ComparedJson], offer: &ComparedJson) -> Markup {
-    let unless_typed = |value: Markup| {
+fn render_conditions(shown: &[ComparedJson], offer: &ComparedJson) -> Html {
+    let unless_typed = |value: Html| {
         if offer.is_typed() {
             not_stated()
         } else {
@@ -183,7 +183,7 @@ fn render_conditions(shown: &[ComparedJson], offer: &ComparedJson) -> Markup {
     } else {
         say("quote-requests-page-terms-refused")
     };
-    let last_day = offer.valid.as_ref().map(|day| locale().day(day).render());
+    let last_day = offer.valid.as_ref().map(|day| locale().day(day).to_html());
 
     html! {
         @if shown.iter().any(|offer| !offer.requires.is_empty()) {
@@ -199,7 +199,7 @@ fn render_conditions(shown: &[ComparedJson], offer: &ComparedJson) -> Markup {
 }
 
 /// The parts of a price, as its company states them.
-fn render_tariff(tariff: &TariffJson) -> Markup {
+fn render_tariff(tariff: &TariffJson) -> Html {
     let price = |number: OfferNumber| locale().money(number.0, &tariff.currency);
     let weekdays = say_text("quote-requests-weekdays");
     let day = |day: &u8| weekdays.split('|').nth(usize::from(day.checked_sub(1)?));
@@ -223,17 +223,17 @@ fn render_tariff(tariff: &TariffJson) -> Markup {
     }
 }
 
-fn render_stated_value(offer: &ComparedJson, of: Type, value: &Value) -> Markup {
+fn render_stated_value(offer: &ComparedJson, of: Type, value: &Value) -> Html {
     let written = fields::format_untyped(&locale(), value);
     match (of, value, written.parse()) {
-        (Type::Decimal, _, Ok(digits)) => locale().money(digits, &offer.tariff.currency).render(),
+        (Type::Decimal, _, Ok(digits)) => locale().money(digits, &offer.tariff.currency).to_html(),
         (_, Value::String(text), _) => quoted(text),
-        _ => written.render(),
+        _ => written.to_html(),
     }
 }
 
 /// What a criterion is about, and what it wants.
-pub fn render_criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
+pub fn render_criterion(offer: &ComparedJson, one: &RequirementJson) -> Html {
     let bound = |id: &str, number: OfferNumber| {
         let digits = &number.to_string();
         let figure = match ComputedAnswer::parse(&one.answer) {
@@ -260,7 +260,7 @@ pub fn render_criterion(offer: &ComparedJson, one: &RequirementJson) -> Markup {
     html! { (bdi(&label)) (say("label-colon")) (join_full_list(wanted)) }
 }
 
-fn render_criteria(offer: &ComparedJson) -> Markup {
+fn render_criteria(offer: &ComparedJson) -> Html {
     html! {
         @if offer.requires.is_empty() {
             @if offer.is_typed() { (not_stated()) } @else { (say("quote-requests-switch-none")) }
@@ -272,7 +272,7 @@ fn render_criteria(offer: &ComparedJson) -> Markup {
 }
 
 /// Whether the user meets a criterion, and why not.
-fn render_verdict(requirement: &RequirementJson) -> Markup {
+fn render_verdict(requirement: &RequirementJson) -> Html {
     match requirement.because.as_deref().map(str::parse) {
         None => say("quote-requests-page-met"),
         Some(Ok(Verdict::Missing)) => link_to("/answers", "quote-requests-page-answer-missing"),
@@ -286,7 +286,7 @@ fn render_verdict(requirement: &RequirementJson) -> Markup {
 }
 
 /// The details that the company would get, for how long and what for.
-fn render_asked_details(offer: &ComparedJson) -> Markup {
+fn render_asked_details(offer: &ComparedJson) -> Html {
     let details = fields::groups_of_selectors(&locale(), &offer.asks);
     if details.is_empty() {
         return say("label-nothing");
@@ -299,7 +299,7 @@ fn render_asked_details(offer: &ComparedJson) -> Markup {
 }
 
 /// Whether the offer's company is verified, with the whole name of its web site.
-pub fn render_origin(offer: &ComparedJson) -> Markup {
+pub fn render_origin(offer: &ComparedJson) -> Html {
     let is_verified = match offer.via.known() {
         Some(OfferSource::Typed) => return say("quote-requests-page-typed"),
         Some(OfferSource::Peer) => offer.checked_by.is_some(),
@@ -322,16 +322,16 @@ fn render_actions(
     context: &PageContext,
     quote_request: &QuoteRequestJson,
     offer: &ComparedJson,
-) -> Markup {
+) -> Html {
     if !quote_request.is_open() {
-        return Markup::default();
+        return Html::default();
     }
 
     let path = |action| quote_request_path(&quote_request.quote_request).literal_segment(action);
     let named = |text| with_screen_reader_text(text, bdi(&offer_title(offer)));
     let choose_path = path("choose").with_param("offer", &offer.offer);
     let button = if !offer.eligible || offer.current {
-        Markup::default()
+        Html::default()
     } else if !offer.is_against_terms() {
         secondary_button_to(choose_path, named("label-choose"))
     } else if let Some(theirs) = offer.terms.first() {
@@ -340,7 +340,7 @@ fn render_actions(
             named("quote-requests-page-see-terms"),
         )
     } else {
-        Markup::default()
+        Html::default()
     };
 
     let mut menu = Menu::new(bdi(&offer_title(offer)));

@@ -7,7 +7,7 @@ use allod_api::{
 };
 use allod_messages::{Message, buying, plain};
 use allod_text::sender_names::registered_domain;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     computer::offer_form::{Mistake, capitalised_tag},
@@ -36,7 +36,7 @@ pub fn failed_choice(quote_request: &QuoteRequestJson) -> Option<&ChoiceJson> {
 }
 
 /// A tag that says how far the quote request has gone, or how it ended.
-pub fn state_tag(quote_request: &QuoteRequestJson) -> Markup {
+pub fn state_tag(quote_request: &QuoteRequestJson) -> Html {
     let (tone, id) = if quote_request.is_waiting() {
         (Tone::Ask, "label-waiting")
     } else if quote_request.chosen().is_some() {
@@ -58,7 +58,7 @@ pub fn state_tag(quote_request: &QuoteRequestJson) -> Markup {
 }
 
 /// The companies that the quote request was sent to, and the markets that list it while it is open.
-pub fn render_recipients(quote_request: &QuoteRequestJson) -> Markup {
+pub fn render_recipients(quote_request: &QuoteRequestJson) -> Html {
     html! {
         @if !quote_request.sent_to.is_empty() { p { (join_short_names(&quote_request.sent_to)) } }
         @if quote_request.is_open() && !quote_request.relays.is_empty() {
@@ -79,7 +79,7 @@ pub fn still_listed_message(quote_request: &QuoteRequestJson) -> Option<Message>
 }
 
 /// Lists relays by their hosts.
-pub fn join_relays<'m>(urls: impl IntoIterator<Item = &'m String>) -> Markup {
+pub fn join_relays<'m>(urls: impl IntoIterator<Item = &'m String>) -> Html {
     join_all_names(
         urls.into_iter()
             .map(|url| url.trim_start_matches("https://")),
@@ -100,7 +100,7 @@ pub fn relay_problems(relays: &[RelayUseJson]) -> Vec<Message> {
 }
 
 /// Joins sentences into one line.
-pub fn join_sentences(sentences: &[Message]) -> Markup {
+pub fn join_sentences(sentences: &[Message]) -> Html {
     html! { @for (index, sentence) in sentences.iter().enumerate() { @if index > 0 { " " } (sentence) } }
 }
 
@@ -145,6 +145,6 @@ pub fn typed_currency(sent: &FormData) -> Result<String, Mistake> {
 }
 
 /// Passes these values on to the next step.
-pub fn pass_on(typed: &FormData, names: &[&str]) -> Markup {
+pub fn pass_on(typed: &FormData, names: &[&str]) -> Html {
     html! { @for name in names { @for value in typed.values(name) { (hidden_field(name, value)) } } }
 }

@@ -15,7 +15,7 @@ use allod_messages::{Message, buying, letter_format, plain};
 use allod_protocol::{model::limits::QUOTE_REQUEST_ANSWERS_MAX, step::command::Delivery};
 use axum::response::Response;
 use itertools::{Itertools, chain};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use serde_json::Value;
 
 use super::parts::{
@@ -100,7 +100,7 @@ async fn render_first_step(
     })
 }
 
-fn render_company_fields(form: &FilledForm<'_>, companies: &[CompanyJson]) -> Markup {
+fn render_company_fields(form: &FilledForm<'_>, companies: &[CompanyJson]) -> Html {
     if companies.is_empty() {
         return form.text("other", "quote-requests-column-company");
     }
@@ -132,9 +132,9 @@ fn render_company_fields(form: &FilledForm<'_>, companies: &[CompanyJson]) -> Ma
     }
 }
 
-fn render_answer_choices(typed: &FormData, answers: &[ComputedAnswerJson]) -> Markup {
+fn render_answer_choices(typed: &FormData, answers: &[ComputedAnswerJson]) -> Html {
     if answers.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
 
     let choice = |index: usize, ComputedAnswerJson { path, value, .. }: &ComputedAnswerJson| {
@@ -256,7 +256,7 @@ async fn render_preview(
     preview: &QuoteRequestPreviewJson,
 ) -> Response {
     let to = preview.to.as_text();
-    let form = |content: Markup| {
+    let form = |content: Html| {
         context.form(
             quote_request_path(id).literal_segment("tell"),
             html! {
@@ -307,7 +307,7 @@ async fn render_preview(
 }
 
 /// Says who can read the quote request.
-fn describe_readers(preview: &QuoteRequestPreviewJson) -> Markup {
+fn describe_readers(preview: &QuoteRequestPreviewJson) -> Html {
     if preview.to.is_some() {
         return say("quote-requests-page-in-your-name");
     }
@@ -330,7 +330,7 @@ fn sent_values_card(preview: &QuoteRequestPreviewJson) -> Card {
         (fact("quote-requests-last-day", marked(date(&preview.last_day))))
         @for (path, value) in &preview.tells {
             @let (label, value) = buying::describe_answer(lang(), path, value);
-            (fact(label.render(), marked(value)))
+            (fact(label.to_html(), marked(value)))
         }
         @if let Some(says) = &preview.says { (fact("quote-requests-sentence", marked(says))) }
     });
@@ -352,7 +352,7 @@ fn sent_values_card(preview: &QuoteRequestPreviewJson) -> Card {
 }
 
 /// What can't be undone once the quote request has left.
-fn describe_risks(preview: &QuoteRequestPreviewJson) -> Markup {
+fn describe_risks(preview: &QuoteRequestPreviewJson) -> Html {
     html! {
         @if let Some(peer) = preview.to.as_deref() {
             @if !preview.published_at.is_empty() {

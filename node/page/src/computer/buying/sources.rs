@@ -7,7 +7,7 @@ use allod_api::{
 };
 use allod_messages::buying;
 use allod_protocol::{model::relay::Category, step::command::PeerState, wire::body::NodeKind};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use strum::IntoEnumIterator;
 
 use super::parts::quote_request_path;
@@ -20,7 +20,7 @@ const SOURCES_PATH: &str = "/buy/sources";
 const BLOCK_PATH: &str = "/buy/sources/block";
 const FOLLOW_PATH: &str = "/buy/sources/follow";
 
-fn join_categories(words: &[String]) -> Markup {
+fn join_categories(words: &[String]) -> Html {
     join_full_list(words.iter().map(|word| buying::category(lang(), word)))
 }
 
@@ -60,7 +60,7 @@ pub async fn show(context: PageContext) -> PageResult {
         empty_state(
             Icon::Shop,
             "quote-requests-page-followed-none",
-            Markup::default(),
+            Html::default(),
         )
     } else {
         rows(followed.iter().map(followed_row))
@@ -144,9 +144,9 @@ pub async fn follow(context: PageContext, sent: FormData) -> PageResult {
 pub async fn load_follow_form(
     context: &PageContext,
     quote_request: &QuoteRequestJson,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     if !quote_request.is_open() {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
 
     let followed = context.list_first_page(ListFollowed::new()).await?;
@@ -161,7 +161,7 @@ pub async fn load_follow_form(
     });
 
     if peers.is_empty() {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
 
     let buttons = context.actions_form(FOLLOW_PATH, html! {
@@ -178,7 +178,7 @@ pub async fn load_follow_form(
 }
 
 /// The card of a company's screen in which the user follows its standing offers.
-pub async fn of_company(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
+pub async fn of_company(context: &PageContext, peer: &PeerJson) -> Result<Html, PageError> {
     let name = &peer.peer;
     let all_followed = context.list_first_page(ListFollowed::new()).await?;
     let followed = all_followed.iter().find(|followed| followed.peer == *name);
@@ -192,14 +192,14 @@ pub async fn of_company(context: &PageContext, peer: &PeerJson) -> Result<Markup
             @for word in Category::iter().map(Category::as_str) {
                 (Choice::checkbox("category", &format!("follow-{word}"), word)
                     .checked(ticked.iter().any(|category| category == word))
-                    .label(buying::category(lang(), word).render()))
+                    .label(buying::category(lang(), word).to_html()))
             }
         }
     };
     let summary = facts(html! {
         @if let Some(followed) = followed {
             (fact("quote-requests-page-following", join_categories(ticked)))
-            (fact("quote-requests-column-offers", link_to("/buy", followed.offers.render())))
+            (fact("quote-requests-column-offers", link_to("/buy", followed.offers.to_html())))
         }
     });
 
@@ -213,5 +213,5 @@ pub async fn of_company(context: &PageContext, peer: &PeerJson) -> Result<Markup
         .id("offers")
         .part(summary)
         .part(form)
-        .render())
+        .to_html())
 }

@@ -8,7 +8,7 @@ use allod_finance::payee::key;
 use allod_messages::{buying, insights::figures::full_name, plain, rights};
 use allod_protocol::model::relay::Category;
 use itertools::{Itertools, chain};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::parts::{chosen_seller, quote_request_path};
 use crate::{
@@ -21,13 +21,13 @@ use crate::{
 pub async fn load_card(
     context: &PageContext,
     comparison: &ComparisonJson,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let quote_request = &comparison.quote_request;
     if quote_request.is_waiting() {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
     let Some((choice, switch)) = quote_request.chosen().zip(quote_request.switch.as_ref()) else {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     };
 
     let steps = Steps {
@@ -54,7 +54,7 @@ pub async fn load_card(
             switch.replaces.as_ref(),
         ));
     }
-    Ok(card.render())
+    Ok(card.to_html())
 }
 
 /// A switch to the chosen offer, and how far it has come.
@@ -144,15 +144,15 @@ impl Steps<'_> {
         }
     }
 
-    fn undo_button(&self) -> Markup {
+    fn undo_button(&self) -> Html {
         self.stage_button(SwitchStage::Chosen, "quote-requests-switch-undo")
     }
 
-    fn stage_button(&self, stage: SwitchStage, text: &'static str) -> Markup {
+    fn stage_button(&self, stage: SwitchStage, text: &'static str) -> Html {
         self.stage_form(stage, html! { button.quiet { (say(text)) } })
     }
 
-    fn stage_form(&self, stage: SwitchStage, button: Markup) -> Markup {
+    fn stage_form(&self, stage: SwitchStage, button: Html) -> Html {
         let action =
             quote_request_path(&self.quote_request.quote_request).literal_segment("switch");
         self.context.post_form(
@@ -173,7 +173,7 @@ fn cancellation_letter_path(old: &OldContractJson) -> Url {
 }
 
 /// The link to the cancellation, if the user has written one.
-fn cancellation_link(old: &OldContractJson) -> Option<Markup> {
+fn cancellation_link(old: &OldContractJson) -> Option<Html> {
     let request = old.cancellation.as_ref()?;
     Some(row_link(
         rights::path(request),
@@ -182,7 +182,7 @@ fn cancellation_link(old: &OldContractJson) -> Option<Markup> {
     ))
 }
 
-fn describe_old_contract(old: &OldContractJson) -> Markup {
+fn describe_old_contract(old: &OldContractJson) -> Html {
     let contract = html! {
         @if let Some(price) = &old.price {
             (payee_link(&old.company)) " (" (money(price, old.currency.as_text())) ")"
@@ -211,7 +211,7 @@ fn render_correction(
     }: &ComparisonJson,
     contracts: &[ContractJson],
     old: Option<&OldContractJson>,
-) -> Markup {
+) -> Html {
     let selected = old.map_or(OldContractJson::NONE, |old| {
         old.record.as_deref().unwrap_or(OldContractJson::CURRENT)
     });
@@ -225,7 +225,7 @@ fn render_correction(
         .iter()
         .find(|offer| offer.current && !is_paid(&offer.from));
     if current.is_none() && contracts.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
 
     let paid = contracts.iter().sorted_by_key(|contract| {
@@ -239,7 +239,7 @@ fn render_correction(
     };
     let select = Select::new("replaces", "quote-requests-switch-which")
         .option(OldContractJson::NONE, "quote-requests-switch-none")
-        .options(current.map(|offer| (OldContractJson::CURRENT, plain(&offer.from).render())))
+        .options(current.map(|offer| (OldContractJson::CURRENT, plain(&offer.from).to_html())))
         .options(paid.map(|contract| (&contract.record, describe(contract))))
         .selected(selected);
 
@@ -248,7 +248,7 @@ fn render_correction(
         "quote-requests-switch-pick",
         action,
         "page-save",
-        select.render(),
+        select.to_html(),
     )
 }
 

@@ -6,9 +6,12 @@ use allod_api::{
     YEARLY_KWH_RANGE,
 };
 use allod_finance::offer::HourRange;
-use allod_messages::insights::figures::{format_month, format_quantity, parse_day};
+use allod_messages::{
+    HtmlExt,
+    insights::figures::{format_month, format_quantity, parse_day},
+};
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, html};
 
 use super::parts::quote_request_path;
 use crate::{
@@ -22,9 +25,9 @@ const OFF_PEAK_HOURS: &str = "preference/energy/off_peak";
 #[derive(Default)]
 pub struct UsageForms {
     /// Cards that ask for what a price still needs.
-    pub questions: Markup,
+    pub questions: Html,
     /// Folds that change what is known.
-    pub corrections: Markup,
+    pub corrections: Html,
 }
 
 /// Renders the forms that these offers need. `wrong_kwh` was typed and could not be read.
@@ -125,26 +128,26 @@ impl UsageForms {
         }
     }
 
-    fn add_correction(&mut self, summary: impl Phrase, form: Markup) {
+    fn add_correction(&mut self, summary: impl Phrase, form: Html) {
         let summary = html! { span { (summary.markup()) } };
-        fold(summary, form).render_to(&mut self.corrections.0);
+        self.corrections.push(fold(summary, form));
     }
 
-    fn add_question(&mut self, title: &'static str, form: Markup) {
+    fn add_question(&mut self, title: &'static str, form: Html) {
         let card = Card::new(title)
             .hint("quote-requests-page-on-your-bill")
             .part(form);
-        card.render_to(&mut self.questions.0);
+        self.questions.push(card);
     }
 }
 
 /// The readings or the bill that the prices are based on, if there are any.
-pub fn readings_fact(comparison: &ComparisonJson) -> Markup {
+pub fn readings_fact(comparison: &ComparisonJson) -> Html {
     if let Some(billed) = &comparison.billed_kwh {
         return fact("quote-requests-page-yearly-source", source_link(billed));
     }
     let Some(usage) = &comparison.usage else {
-        return Markup::default();
+        return Html::default();
     };
 
     let month = |written: &str| format_month(&locale(), parse_day(&format!("{written}-01")));

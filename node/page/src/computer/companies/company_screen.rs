@@ -4,7 +4,7 @@ use allod_api::{
     CompanyJson, ID_PREFIX, KnownBy, ListContracts, ListRights, RequestDirection, RequestJson,
     ShowCompany, Url,
 };
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     awaits_answer, correction_forms, disambiguation, holdings::holdings_card, load_payee, merging,
@@ -63,7 +63,7 @@ pub async fn load_connected_sections(
     let mut sections = load_sections(context, &company).await?;
     let reported = bills::load_reported_peers(context).await?;
     if company.ids.iter().any(|id| reported.contains(id)) {
-        sections.notice = Notice::new(Icon::Warning, "senders-scam-connected").render();
+        sections.notice = Notice::new(Icon::Warning, "senders-scam-connected").to_html();
     }
 
     company.holds.retain(|hold| hold.by != KnownBy::Peer);
@@ -93,7 +93,7 @@ pub async fn unconnected_screen(context: &PageContext, name: &str) -> PageResult
     let suspects = bills::SuspectCompanies::load(context).await?;
     let mut header = unconnected_header(&company, suspects.contains(&company));
     let mut menu = Menu::new(bdi(&company.who.company));
-    let mut holdings = Markup::default();
+    let mut holdings = Html::default();
 
     // What the user took off the list keeps its payments and corrections, but takes no notes and
     // gets no letters.
@@ -101,7 +101,7 @@ pub async fn unconnected_screen(context: &PageContext, name: &str) -> PageResult
         let new_letter = Url::new("/requests/new").with_param("who", &company.who.handle);
         header = header.action(secondary_button_to(new_letter, "page-register-write"));
         menu = menu.item(letter_links(&company, &sections.requests));
-        holdings = holdings_card(context, "company-page-has", &company).render();
+        holdings = holdings_card(context, "company-page-has", &company).to_html();
         sections.side_cards =
             html! { (sections.side_cards) (disambiguation::recipient_card(context, &company.who)) };
         sections.folds =
@@ -145,7 +145,7 @@ fn unconnected_header(company: &CompanyJson, is_suspect: bool) -> PageHeader {
 }
 
 /// Renders menu items for the usual letters, apart from those that still wait for an answer.
-fn letter_links(company: &CompanyJson, requests: &[RequestJson]) -> Markup {
+fn letter_links(company: &CompanyJson, requests: &[RequestJson]) -> Html {
     let letters = [
         ("access", "page-lend-see"),
         ("rectify", "page-lend-correct"),

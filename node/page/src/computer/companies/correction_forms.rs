@@ -13,7 +13,7 @@ use allod_messages::{
     corrections::{category_name, correction_message},
 };
 use axum::response::Response;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{load_payee, read};
 use crate::{
@@ -41,8 +41,8 @@ fn undo_form(
     context: &PageContext,
     corrections: &[CorrectionJson],
     then: &str,
-    button: Markup,
-) -> Markup {
+    button: Html,
+) -> Html {
     context.post_form(
         "/corrections",
         html! {
@@ -88,12 +88,12 @@ pub(super) fn newest_correction(company: &CompanyJson) -> &[CorrectionJson] {
 }
 
 /// Renders one page of corrections, each with its own button to undo it.
-fn correction_rows(context: &PageContext, corrections: &[CorrectionJson], then: &str) -> Markup {
+fn correction_rows(context: &PageContext, corrections: &[CorrectionJson], then: &str) -> Html {
     rows(context.current_page(corrections).iter().map(|correction| {
         let message = correction_message(&locale(), correction);
         let button = row_button("page-undo", &message);
         Row::plain(message)
-            .line(locale().day(&correction.at).render())
+            .line(locale().day(&correction.at).to_html())
             .action(undo_form(
                 context,
                 slice::from_ref(correction),
@@ -108,7 +108,7 @@ pub(super) async fn edit_sheet(context: PageContext, id: String) -> PageResult {
     let company = load_payee(&context, &id).await?;
     let name = &company.who.company;
     let then = company_path(&company.who.id);
-    let form = |controls: Markup| {
+    let form = |controls: Html| {
         html! {
             form.inline method="post" action=(context.form_action("/correct")) {
                 (hidden_field("payee", &company.who.id))
@@ -142,7 +142,7 @@ pub(super) async fn edit_sheet(context: PageContext, id: String) -> PageResult {
 
 /// Renders the button that says whether a payee is a contract. A contract with a price has it in its
 /// own menu instead.
-fn contract_button(company: &CompanyJson) -> Option<Markup> {
+fn contract_button(company: &CompanyJson) -> Option<Html> {
     let paid = company.bank.as_ref()?;
     if !company.guess.contracts.is_empty() {
         return None;
@@ -184,15 +184,15 @@ pub(super) async fn remove(context: PageContext, name: String) -> PageResult {
 
 /// Renders the card with the payee and the category of the record at `path`. It is empty for other
 /// records than payments.
-pub async fn payment(context: &PageContext, path: &str) -> Result<Markup, PageError> {
+pub async fn payment(context: &PageContext, path: &str) -> Result<Html, PageError> {
     let Some(id) = path.strip_prefix("transaction/") else {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     };
     if context.is_company() {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
     let Some(guess) = context.call_optional(ShowPaymentCategory::new(id)).await? else {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     };
 
     let payee = guess.payee.as_deref();
@@ -232,7 +232,7 @@ pub async fn payment(context: &PageContext, path: &str) -> Result<Markup, PageEr
             @if guess.guessed { " " (tag(Tone::Doubt, "label-unchecked")) }
         }))
     });
-    Ok(Card::untitled().part(summary).part(change).render())
+    Ok(Card::untitled().part(summary).part(change).to_html())
 }
 
 /// Makes the one correction that a form asks for.
@@ -300,7 +300,7 @@ async fn list_again(context: &PageContext, payee: &str, then: &str) -> PageResul
 pub(super) async fn corrections_screen(context: PageContext) -> PageResult {
     let corrections = context.list_first_page(ListCorrections::new()).await?;
     let list = if corrections.is_empty() {
-        empty_state(Icon::Check, "corrections-none", Markup::default())
+        empty_state(Icon::Check, "corrections-none", Html::default())
     } else {
         correction_rows(&context, &corrections, &context.current_uri.to_string())
     };

@@ -3,7 +3,7 @@
 use allod_api::{AddCompany, CompanyJson, ErrorId, KnownBy, ShowDirectoryLists, Text, Url, Who};
 use allod_client::ClientError;
 use allod_protocol::step::command::PeerState;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{describe_sources, read};
 use crate::{
@@ -73,7 +73,7 @@ pub async fn which<P: AsRef<str>>(
 struct Guess<'w> {
     email: &'w str,
     address: &'w str,
-    source: Markup,
+    source: Html,
 }
 
 fn guessed_recipients(who: &Who) -> Vec<Guess<'_>> {
@@ -102,7 +102,7 @@ fn guessed_recipients(who: &Who) -> Vec<Guess<'_>> {
 
 /// Renders Allod's guesses as unticked choices. Each value is an email address, a space and a
 /// postal address.
-pub fn guesses(who: &Who) -> Markup {
+pub fn guesses(who: &Who) -> Html {
     let guesses = guessed_recipients(who);
     html! {
         @if !who.claims.is_empty() {
@@ -179,7 +179,7 @@ pub(super) fn recipient_card(context: &PageContext, who: &Who) -> Card {
 }
 
 /// Renders each known way to reach a company. A guessed one has a tag.
-fn recipient_rows(who: &Who) -> Markup {
+fn recipient_rows(who: &Who) -> Html {
     let ways = [
         ("companies-legal-name", &who.legal_name, false),
         ("companies-thing-email", &who.email, who.guessed),

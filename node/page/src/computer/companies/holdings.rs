@@ -2,7 +2,7 @@
 
 use allod_api::{CompanyJson, HoldJson, KnownBy, MoveNotice, NoteCompany, OptionalWord, OrText};
 use allod_messages::fields::{groups_of_fields, in_schema_order};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::details::detail_label;
 use crate::framework::{
@@ -33,7 +33,7 @@ pub(super) fn holdings_card(
         };
         card = card.padded(footnote(text));
     }
-    let field = Field::text("what", "page-register-add-has", "").render();
+    let field = Field::text("what", "page-register-add-has", "").to_html();
     card.part(context.folded_form("page-add-line", note_path(company), "page-save", field))
 }
 
@@ -95,7 +95,7 @@ fn holding_row(company: &CompanyJson, hold: &HoldJson) -> Row {
 }
 
 /// Renders the lines that say how Allod knows that a company has a detail.
-fn render_evidence(company: &CompanyJson, hold: &HoldJson) -> Markup {
+fn render_evidence(company: &CompanyJson, hold: &HoldJson) -> Html {
     if hold.is_email_from_mail() {
         return html! {
             @for sender in company.mail.iter().take(SENDERS_SHOWN) {
@@ -118,7 +118,7 @@ fn render_evidence(company: &CompanyJson, hold: &HoldJson) -> Markup {
 
 /// Renders the menu that confirms or denies a guess, or withdraws a note. Evidence has none.
 fn holding_menu(context: &PageContext, company: &CompanyJson, hold: &HoldJson) -> Menu {
-    let item = |button: Markup| {
+    let item = |button: Html| {
         context.post_form(note_path(company), html! {
             (hidden_field("what", &hold.what))
             @if is_former(company, hold) { input type="hidden" name="since" value=[hold.since.as_deref()]; }

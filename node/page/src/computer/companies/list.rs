@@ -7,8 +7,9 @@ use allod_api::{
     Url,
     data_categories::{category_of, is_path, matches_query},
 };
+use allod_messages::HtmlExt;
 use allod_text::sender_names::name_key;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     awaits_answer, company_link, describe_sources,
@@ -111,7 +112,7 @@ pub fn company_table(companies: &[CompanyJson], requests: &[RequestJson]) -> Tab
 
 /// Renders the labels of the first few details, and counts the rest.
 /// Renders a row for each company, with what it has for certain, or else with how Allod knows it.
-pub fn render_holder_rows(companies: &[CompanyJson]) -> Markup {
+pub fn render_holder_rows(companies: &[CompanyJson]) -> Html {
     let row = |company: &CompanyJson| {
         let certain = detail_labels(company.holds.iter().filter(|hold| hold.sure));
         let row = Row::new(company_link(company));
@@ -124,9 +125,9 @@ pub fn render_holder_rows(companies: &[CompanyJson]) -> Markup {
     html! { @for company in companies { (row(company)) } }
 }
 
-fn detail_labels<'h>(mut holds: impl Iterator<Item = &'h HoldJson>) -> Vec<Markup> {
+fn detail_labels<'h>(mut holds: impl Iterator<Item = &'h HoldJson>) -> Vec<Html> {
     let shown = holds.by_ref().take(DETAILS_SHOWN);
-    let mut labels: Vec<Markup> = shown.map(|hold| bdi(&detail_label(&hold.what))).collect();
+    let mut labels: Vec<Html> = shown.map(|hold| bdi(&detail_label(&hold.what))).collect();
 
     let hidden_count = holds.count();
     if hidden_count > 0 {
@@ -136,7 +137,7 @@ fn detail_labels<'h>(mut holds: impl Iterator<Item = &'h HoldJson>) -> Vec<Marku
 }
 
 /// Renders a row for each company, with how Allod knows it.
-fn company_rows(companies: &[CompanyJson]) -> Markup {
+fn company_rows(companies: &[CompanyJson]) -> Html {
     rows(companies.iter().map(|company| {
         Row::new(company_link(company))
             .badge(letter_badge(&company.who.company))
@@ -144,7 +145,7 @@ fn company_rows(companies: &[CompanyJson]) -> Markup {
     }))
 }
 
-fn deadline_tag(request: &RequestJson) -> Markup {
+fn deadline_tag(request: &RequestJson) -> Html {
     if request.state == RequestState::Overdue {
         return tag(Tone::Bad, "page-register-late");
     }
@@ -158,7 +159,7 @@ fn deadline_tag(request: &RequestJson) -> Markup {
 }
 
 /// Renders the shops that were only paid by card at a till. A search shows them.
-fn shops_fold(shops: &[CompanyJson], search: &str) -> Markup {
+fn shops_fold(shops: &[CompanyJson], search: &str) -> Html {
     let links = shops.iter().take(LINES_PER_PAGE).map(company_link);
     html! {
         details.fold open[!search.is_empty()] {
@@ -223,20 +224,20 @@ pub async fn holders_screen(context: &PageContext, what: &str) -> PageResult {
         (back_to_companies())
         (header)
         (detail_tabs(what))
-        @if cards.0.is_empty() { (nobody_found_card()) } @else { (cards) }
+        @if cards.is_empty() { (nobody_found_card()) } @else { (cards) }
         (context.pager(companies.len()))
     })
 }
 
-fn detail_tabs(current: &str) -> Markup {
+fn detail_tabs(current: &str) -> Html {
     let path = |what: &str| format!("/companies?has={what}");
     let links = ["address", "email", "phone", "bank_account"]
-        .map(|what| (path(what), detail_label(what).render()));
+        .map(|what| (path(what), detail_label(what).to_html()));
     tabs("page-who-has-what", &path(current), links)
 }
 
 /// Renders the card that stands in for an empty list of companies.
-pub fn nobody_found_card() -> Markup {
+pub fn nobody_found_card() -> Html {
     let find = secondary_button_to("/companies/find", "page-find-do");
     card(empty_state(Icon::Shop, "page-companies-no-match", find))
 }

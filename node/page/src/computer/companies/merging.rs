@@ -7,7 +7,7 @@ use allod_api::{
 };
 use allod_messages::corrections::merge_consequences;
 use allod_text::sender_names::name_key;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     correction_forms::{newest_correction, redirect_with_undo},
@@ -33,20 +33,20 @@ fn preview_path(id: &str, into: &str) -> Url {
 }
 
 /// Renders a notice if another entry has the same name.
-pub(super) fn namesake_notice(company: &CompanyJson) -> Markup {
+pub(super) fn namesake_notice(company: &CompanyJson) -> Html {
     let Some(other) = company.namesakes.first() else {
-        return Markup::default();
+        return Html::default();
     };
     Notice::new(
         Icon::Question,
         msg!("page-same-namesake", name = &company.who.company),
     )
     .link(preview_path(&company.who.id, other), "label-compare")
-    .render()
+    .to_html()
 }
 
 /// Renders the menu items that merge a company with another, and that undo its merges.
-pub(super) fn menu_items(context: &PageContext, company: &CompanyJson) -> Markup {
+pub(super) fn menu_items(context: &PageContext, company: &CompanyJson) -> Html {
     let id = &company.who.id;
     html! {
         (menu_link(choice_path(id), "page-same-link"))
@@ -57,7 +57,7 @@ pub(super) fn menu_items(context: &PageContext, company: &CompanyJson) -> Markup
 }
 
 /// Renders a disclosure with the entries that were merged into a company, if there are any.
-pub(super) fn merged_fold(company: &CompanyJson) -> Markup {
+pub(super) fn merged_fold(company: &CompanyJson) -> Html {
     html! {
         @if !company.merged.is_empty() { (fold("companies-merged-from", paragraph(join_all_names(&company.merged)))) }
     }
@@ -74,7 +74,7 @@ pub(super) async fn choice_sheet(context: PageContext, who: String, query: FormD
     let search = query.value("q");
     let candidates = load_candidates(&context, &company, search).await?;
     let list = if candidates.is_empty() {
-        empty_state(Icon::Search, "page-companies-no-match", Markup::default())
+        empty_state(Icon::Search, "page-companies-no-match", Html::default())
     } else {
         rows(context.current_page(&candidates).iter().map(|other| {
             let link = name_link(preview_path(id, &other.who.id), &told_apart(&other.who));

@@ -5,7 +5,7 @@ use allod_api::{CompanyJson, ListUnsubscribed, Unsubscribe, UnsubscribeState, Un
 use allod_client::ClientError;
 use allod_messages::{Message, imports::unsubscribe_site};
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     framework::{
@@ -22,10 +22,10 @@ const NEWS_DAYS: i64 = 21;
 pub(super) async fn load_fold(
     context: &PageContext,
     company: &CompanyJson,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let mut lists: Vec<_> = company.mail.iter().filter_map(unsubscribe_site).collect();
     if lists.is_empty() && company.mail.iter().all(|sender| sender.ads == 0) {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
 
     let mut ended = context.list_first_page(ListUnsubscribed::new()).await?;

@@ -8,7 +8,7 @@ use allod_messages::Message;
 use allod_protocol::model::time::Timestamp;
 use allod_text::time_text::{now, parse_rfc3339};
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{company_link, sure_count};
 use crate::{
@@ -40,7 +40,7 @@ pub(super) fn suggestions_card(companies: &[CompanyJson]) -> Card {
         ))
 }
 
-fn counted_fold(title: &'static str, suggestions: &[Row]) -> Markup {
+fn counted_fold(title: &'static str, suggestions: &[Row]) -> Html {
     let summary =
         html! { span { (say(title)) " " (tag(Tone::Plain, html! { (suggestions.len()) })) } };
     html! { @if !suggestions.is_empty() { (fold(summary, rows(suggestions))) } }

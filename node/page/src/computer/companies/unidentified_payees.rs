@@ -2,7 +2,7 @@
 
 use allod_api::{AnswerUnknownPayees, LEAVE, ListUnknownPayees, UnknownAnswer, UnknownPayeeJson};
 use allod_messages::insights::figures::parse_number;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::correction_forms::redirect_with_undo;
 use crate::{
@@ -34,7 +34,7 @@ pub(super) async fn categories_screen(context: PageContext) -> PageResult {
             (back_link(&back, "page-first-back"))
             (headline("corrections-unknown-title"))
             @if unknown.items.is_empty() {
-                (card(empty_state(Icon::Check, "corrections-unknown-none", Markup::default())))
+                (card(empty_state(Icon::Check, "corrections-unknown-none", Html::default())))
             } @else {
                 // A list that changed by itself would move the answers that are not saved yet.
                 form.stack method="post" action=(context.form_action(UNKNOWN_PATH)) data-still {

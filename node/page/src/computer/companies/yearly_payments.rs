@@ -5,7 +5,7 @@ use allod_messages::insights::{
     figures::{Series, parse_day, parse_number},
     period::{Period, payments_link},
 };
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::framework::{PageContext, PageError, bdi, parts::*};
 
@@ -17,11 +17,11 @@ const SPELLINGS_SHOWN: usize = 8;
 pub(super) async fn load_card(
     context: &PageContext,
     company: &CompanyJson,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let id = &company.who.id;
     let request = || ListPayments::new().company(id).limit(1);
     let Some(paid) = context.call_optional(request()).await? else {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     };
 
     let mut sums = Vec::new();
@@ -64,7 +64,7 @@ pub(super) async fn load_card(
             "company-page-income",
         ));
     }
-    Ok(card.render())
+    Ok(card.to_html())
 }
 
 /// Renders a line for each year of each name. It counts the payments, since a year that has only
@@ -77,7 +77,7 @@ fn year_lines(sums: &[SumJson], has_several_names: bool) -> Vec<TableLine> {
                 .payments_url(series.unit)
                 .with_param("payee", series.group);
             let amount = locale().money(parse_number(&sum.value), series.unit);
-            let line = TableLine::new(parse_day(&sum.from).year().render())
+            let line = TableLine::new(parse_day(&sum.from).year().to_html())
                 .line(html! { @if has_several_names { (bdi(series.group)) } })
                 .cell(sum.count)
                 .cell(payments_link(&link, amount));

@@ -8,7 +8,7 @@ use allod_client::ClientError;
 use allod_messages::{Facts, plain};
 use allod_protocol::step::command::Recipient;
 use axum::{http::StatusCode, response::IntoResponse};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::serving::client_of_shard;
 use crate::{
@@ -34,15 +34,15 @@ pub fn routes() -> Routes {
 }
 
 /// Renders the box for the counter.
-pub fn render_box(context: &PageContext) -> Markup {
+pub fn render_box(context: &PageContext) -> Html {
     let form = render_fields(&FormData::default(), secondary_submit("parcel-get-label"));
     Card::new("parcel-title")
         .id("parcel")
         .part(context.part_form(HERE, form))
-        .render()
+        .to_html()
 }
 
-fn render_fields(sent: &FormData, button: Markup) -> Markup {
+fn render_fields(sent: &FormData, button: Html) -> Html {
     html! {
         div.fields {
             (Field::text("code", "parcel-code", sent.value("code")))
@@ -53,10 +53,10 @@ fn render_fields(sent: &FormData, button: Markup) -> Markup {
 }
 
 async fn show_form(context: PageContext) -> PageResult {
-    show_form_with(&context, &FormData::default(), Markup::default())
+    show_form_with(&context, &FormData::default(), Html::default())
 }
 
-fn show_form_with(context: &PageContext, sent: &FormData, notice: Markup) -> PageResult {
+fn show_form_with(context: &PageContext, sent: &FormData, notice: Html) -> PageResult {
     for_a_company(context, "/")?;
     context.sheet("parcel-title").show(html! {
         (back_link("/", "counter-back"))
@@ -118,7 +118,7 @@ async fn show_label(context: PageContext, sent: FormData) -> PageResult {
 }
 
 /// Says why there is no label. The advice for a parcel names no command, so it is shown too.
-fn render_refusal(context: &PageContext, error: &ClientError) -> Result<Markup, PageError> {
+fn render_refusal(context: &PageContext, error: &ClientError) -> Result<Html, PageError> {
     let notice = match error {
         ClientError::Rejected(body) if body.id.starts_with("parcel-") => {
             let advice = locale().advice(msg!(body.id, ..Facts::from_map(&body.facts)));
@@ -126,7 +126,7 @@ fn render_refusal(context: &PageContext, error: &ClientError) -> Result<Markup, 
         }
         _ => html! { (context.refusal_text(error)?) },
     };
-    Ok(Notice::warning(notice).render())
+    Ok(Notice::warning(notice).to_html())
 }
 
 /// The lines of the label, and the contact details that were read with it. An invoice needs none.
@@ -145,12 +145,12 @@ fn label_lines(parcel: &ParcelLabelJson, recipient: Option<&str>) -> Vec<String>
     lines
 }
 
-fn render_buttons(context: &PageContext, sent: &FormData, parcel: &ParcelLabelJson) -> Markup {
+fn render_buttons(context: &PageContext, sent: &FormData, parcel: &ParcelLabelJson) -> Html {
     let (invoices, carriers): (Vec<&String>, Vec<&String>) = parcel
         .recipients
         .iter()
         .partition(|name| *name == Recipient::INVOICE);
-    let button = |output: &str, text: Markup| html! { button.second name=(output) value="yes" { span { (text) } } };
+    let button = |output: &str, text: Html| html! { button.second name=(output) value="yes" { span { (text) } } };
     let outputs =
         html! { (button("copy", say("counter-copy"))) (button("print", say("counter-print"))) };
     let for_ourselves = render_read_form(context, sent, None, outputs);
@@ -182,8 +182,8 @@ fn render_read_form(
     context: &PageContext,
     sent: &FormData,
     recipient: Option<&str>,
-    buttons: Markup,
-) -> Markup {
+    buttons: Html,
+) -> Html {
     let content = html! {
         (hidden_field("code", sent.value("code")))
         (hidden_field("order", sent.value("order")))

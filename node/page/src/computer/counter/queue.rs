@@ -3,7 +3,7 @@
 //! A row has a customer's number and no lent name, since showing that would be a use of it.
 
 use allod_api::{CustomerDeedJson, MarkServed, QueueJson, Time};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::serving::{SERVED_PATH, Serving, describe_tap, serving_path, visit_tag};
 use crate::framework::{
@@ -23,7 +23,7 @@ pub fn routes() -> Routes {
 
 /// Renders who waits, without the customer who is being served. Those who came while the company
 /// was away have their own list, or they would stand before somebody who is at the counter.
-pub fn render(context: &PageContext, queue: &QueueJson, serving: Option<&Serving>) -> Markup {
+pub fn render(context: &PageContext, queue: &QueueJson, serving: Option<&Serving>) -> Html {
     let is_waiting =
         |scan: &&CustomerDeedJson| serving.is_none_or(|open| open.id() != scan.who.person);
     let waiting = queue.scans.iter().filter(is_waiting);
@@ -46,7 +46,7 @@ pub fn render(context: &PageContext, queue: &QueueJson, serving: Option<&Serving
 }
 
 /// Renders today's scans, and behind a disclosure those that were left from earlier days.
-fn render_present(scans: &[&CustomerDeedJson]) -> Markup {
+fn render_present(scans: &[&CustomerDeedJson]) -> Html {
     let today = Some(locale().day_ahead(0));
     let (of_today, older): (Vec<_>, Vec<_>) = scans
         .iter()
@@ -58,7 +58,7 @@ fn render_present(scans: &[&CustomerDeedJson]) -> Markup {
     }
 }
 
-fn render_folded(scans: &[&CustomerDeedJson]) -> Markup {
+fn render_folded(scans: &[&CustomerDeedJson]) -> Html {
     let (first, rest) = scans.split_at(scans.len().min(ROWS_SHOWN));
     html! {
         (render_rows(first))
@@ -66,7 +66,7 @@ fn render_folded(scans: &[&CustomerDeedJson]) -> Markup {
     }
 }
 
-fn render_rows(scans: &[&CustomerDeedJson]) -> Markup {
+fn render_rows(scans: &[&CustomerDeedJson]) -> Html {
     let names = CustomerNames::default();
     rows(scans.iter().map(|CustomerDeedJson { who, did }| {
         let name = names.render_who(who);
@@ -77,22 +77,22 @@ fn render_rows(scans: &[&CustomerDeedJson]) -> Markup {
     }))
 }
 
-fn render_nobody(context: &PageContext) -> Markup {
+fn render_nobody(context: &PageContext) -> Html {
     let text = context.count_title(0, "counter-nobody");
     Card::untitled()
         .id("waiting")
-        .part(empty_state(Icon::Scan, text, Markup::default()))
-        .render()
+        .part(empty_state(Icon::Scan, text, Html::default()))
+        .to_html()
 }
 
 /// Renders the button that empties the lists, if they have several customers.
-fn render_all_done(context: &PageContext, queue: &QueueJson) -> Markup {
+fn render_all_done(context: &PageContext, queue: &QueueJson) -> Html {
     match &queue.scans[..] {
         [_, .., newest] if context.may_serve() => context.actions_form(
             SERVED_PATH,
             html! { (hidden_field("until", newest.did.at.to_string())) (secondary_button("counter-all-done")) },
         ),
-        _ => Markup::default(),
+        _ => Html::default(),
     }
 }
 

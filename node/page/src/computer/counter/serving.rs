@@ -3,7 +3,7 @@
 use allod_api::{CustomerDeed, CustomerDeedJson, DeedJson, PeerJson, QueueJson, ShowPeer, Url};
 use allod_client::Client;
 use allod_messages::customers::{describe_deed, short_number};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     computer::customer::label::Label,
@@ -79,7 +79,7 @@ impl<'d> Serving<'d> {
         serving_path(self.id())
     }
 
-    pub fn render(&self, context: &PageContext) -> Markup {
+    pub fn render(&self, context: &PageContext) -> Html {
         let Self { peer, label, .. } = self;
         let here = self.path();
         let details = html! {
@@ -102,10 +102,10 @@ impl<'d> Serving<'d> {
             .part(html! { div.part aria-live="polite" { (details) } })
             .padded(label.render_actions(context, peer, &here))
             .footer(footer);
-        rewrite_links_for_shard(self.shard, &card.render())
+        rewrite_links_for_shard(self.shard, &card.to_html())
     }
 
-    fn render_title(&self) -> Markup {
+    fn render_title(&self) -> Html {
         html! {
             @match self.peer.number {
                 Some(number) => (short_number(&locale(), number)),
@@ -116,7 +116,7 @@ impl<'d> Serving<'d> {
     }
 
     /// Renders the company's own name and number for the customer. A lent name is on the label.
-    fn render_identity(&self) -> Markup {
+    fn render_identity(&self) -> Html {
         let Self { peer, names, .. } = self;
         let has_own_name = peer.shown_number.is_none() || names.is_recorded(&peer.id);
         let name = if peer.self_named {
@@ -135,7 +135,7 @@ impl<'d> Serving<'d> {
     }
 
     /// Renders what closes the card. It takes the customer off the queue if this employee may.
-    fn render_done(&self, context: &PageContext) -> Markup {
+    fn render_done(&self, context: &PageContext) -> Html {
         match self.scan {
             Some(scan) if context.may_serve() => context.post_form(
                 SERVED_PATH,
@@ -156,7 +156,7 @@ pub fn serving_path(id: &str) -> String {
 }
 
 /// Says when a customer scanned, and whether the company was away then.
-fn describe_arrival(scan: &DeedJson) -> Markup {
+fn describe_arrival(scan: &DeedJson) -> Html {
     html! {
         @if scan.waited_since.is_some() { (say("counter-away")) " · " }
         (describe_tap(scan))
@@ -164,7 +164,7 @@ fn describe_arrival(scan: &DeedJson) -> Markup {
 }
 
 /// Says when a customer tapped. Her clock may be wrong, so it is never after the arrival.
-pub fn describe_tap(scan: &DeedJson) -> Markup {
+pub fn describe_tap(scan: &DeedJson) -> Html {
     let tapped = scan.waited_since.map_or(scan.at, |at| at.min(scan.at)).0;
     let is_today = locale().local_date(tapped) == Some(locale().day_ahead(0));
     html! {
@@ -173,7 +173,7 @@ pub fn describe_tap(scan: &DeedJson) -> Markup {
     }
 }
 
-pub fn visit_tag(scan: &DeedJson) -> Markup {
+pub fn visit_tag(scan: &DeedJson) -> Html {
     if scan.deed == CustomerDeed::Joined {
         tag(Tone::Good, "counter-new")
     } else {

@@ -10,7 +10,7 @@ use allod_messages::{
 };
 use allod_protocol::step::command::{AskState, Mode};
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use rust_decimal::Decimal;
 
 use super::{group_into_details, render_purpose, subpath};
@@ -29,7 +29,7 @@ use crate::{
 const RECORD_VALUES_SHOWN: usize = 5;
 
 /// Renders the customer's requests about their data, and their terms.
-pub fn render_requests(dealings: &DealingsJson) -> Markup {
+pub fn render_requests(dealings: &DealingsJson) -> Html {
     let requests = dealings
         .requests
         .iter()
@@ -46,7 +46,7 @@ pub fn render_requests(dealings: &DealingsJson) -> Markup {
     Card::new("page-serve-requests")
         .id("requests")
         .part(rows(requests.chain(proposals)))
-        .render()
+        .to_html()
 }
 
 fn request_row(request: &RequestJson) -> Row {
@@ -59,7 +59,7 @@ fn request_row(request: &RequestJson) -> Row {
 }
 
 /// Renders what the customer asks of the company and still waits for.
-pub fn render_their_asks(asks: &[AskJson]) -> Markup {
+pub fn render_their_asks(asks: &[AskJson]) -> Html {
     let open: Vec<AskJson> = asks
         .iter()
         .filter(|ask| ask.direction != AskWay::Out && ask.state == AskState::Open)
@@ -70,7 +70,7 @@ pub fn render_their_asks(asks: &[AskJson]) -> Markup {
 
 /// Renders the company's open requests to the customer, and its latest one if they said no. What
 /// they lent stands among the loans.
-pub fn render_our_asks(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Markup {
+pub fn render_our_asks(context: &PageContext, peer: &PeerJson, asks: &[AskJson]) -> Html {
     let ours = asks.iter().filter(|ask| ask.direction == AskWay::Out);
     let latest = ours.clone().max_by_key(|ask| ask.at);
     let declined = latest.filter(|ask| ask.state == AskState::Declined);
@@ -80,7 +80,7 @@ pub fn render_our_asks(context: &PageContext, peer: &PeerJson, asks: &[AskJson])
     Card::new("page-serve-our-asks")
         .id("asked")
         .part(rows(shown.map(|ask| ask_row(context, peer, ask))))
-        .render()
+        .to_html()
 }
 
 fn ask_row(context: &PageContext, peer: &PeerJson, ask: &AskJson) -> Row {
@@ -108,7 +108,7 @@ fn ask_row(context: &PageContext, peer: &PeerJson, ask: &AskJson) -> Row {
 }
 
 /// Renders the company's records about the customer, besides its contact record and its checks.
-pub fn render_records(dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
+pub fn render_records(dealings: &DealingsJson, grants: &[GrantJson]) -> Html {
     let is_shown_elsewhere = |first: &FieldJson| {
         split_path(&first.path).0 == CHECK_KIND
             || dealings
@@ -127,7 +127,7 @@ pub fn render_records(dealings: &DealingsJson, grants: &[GrantJson]) -> Markup {
         .id("records")
         .part(rows(others.map(|record| record_row(record, grants))))
         .footer(html! { @if has_more { (link_to("/data", "page-see-all")) } })
-        .render()
+        .to_html()
 }
 
 /// The row of a record, which has at least one field.
@@ -155,7 +155,7 @@ fn record_row(record: &[FieldJson], grants: &[GrantJson]) -> Row {
 
 /// An invoice's title and a line with its total and its days. The title has its number, since its id
 /// is made up by Allod.
-fn describe_invoice(record: &[FieldJson]) -> (Markup, String) {
+fn describe_invoice(record: &[FieldJson]) -> (Html, String) {
     let text = |name: &str| {
         let mut found = record.iter();
         let field = found.find(|field| split_path(&field.path).2 == name);
@@ -191,7 +191,7 @@ fn is_given(grants: &[GrantJson], fields: &[FieldJson]) -> bool {
 
 /// Renders what the company lends or gives, while changes go to the customer or where the customer
 /// refused it.
-pub fn render_given(peer: &PeerJson, grants: &[GrantJson]) -> Markup {
+pub fn render_given(peer: &PeerJson, grants: &[GrantJson]) -> Html {
     let shown = grants
         .iter()
         .filter(|grant| grant.direction == GrantDirection::Given)
@@ -201,7 +201,7 @@ pub fn render_given(peer: &PeerJson, grants: &[GrantJson]) -> Markup {
     Card::new("page-serve-gives")
         .id("given")
         .part(rows(shown.map(|grant| given_row(peer, grant))))
-        .render()
+        .to_html()
 }
 
 fn given_row(peer: &PeerJson, grant: &GrantJson) -> Row {

@@ -2,7 +2,7 @@
 
 use allod_api::{CHECK_KIND, GiveToPeer, ListAgeChecks, PeerJson};
 use allod_protocol::step::command::PeerState;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde_json::{Map, Value};
 
 use super::{load_customer, subpath};
@@ -16,7 +16,7 @@ pub fn routes() -> Routes {
 }
 
 /// Fetches and renders the result of the newest check.
-pub async fn load_newest(context: &PageContext, peer: &PeerJson) -> Result<Markup, PageError> {
+pub async fn load_newest(context: &PageContext, peer: &PeerJson) -> Result<Html, PageError> {
     let checks = context
         .list_first_page(ListAgeChecks::new(&peer.id))
         .await?;
@@ -38,9 +38,9 @@ pub async fn load_newest(context: &PageContext, peer: &PeerJson) -> Result<Marku
 }
 
 /// Renders the disclosure in which a check is recorded.
-pub fn render_form(context: &PageContext, peer: &PeerJson) -> Markup {
+pub fn render_form(context: &PageContext, peer: &PeerJson) -> Html {
     if peer.state != PeerState::Paired {
-        return Markup::default();
+        return Html::default();
     }
 
     let form = context.part_form(

@@ -4,7 +4,7 @@ use allod_api::{
     AskDelivery, AskEverybody, PeerJson, RoundJson, RoundState, SendAsk, ShowAskRound, Text,
     WithdrawAsk,
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{Step, load_customer, render_identity, render_purpose, subpath};
 use crate::{
@@ -86,7 +86,7 @@ async fn show_form_for_all(context: PageContext) -> PageResult {
 }
 
 /// Renders what a round asks for, and why.
-fn render_round_facts(round: &RoundJson) -> Markup {
+fn render_round_facts(round: &RoundJson) -> Html {
     html! {
         (fact("page-ask-details", list_peer_details(&round.selectors)))
         (fact("column-purpose", render_purpose(round.purpose.as_text())))
@@ -94,14 +94,14 @@ fn render_round_facts(round: &RoundJson) -> Markup {
 }
 
 /// Renders who is left out of a round.
-fn render_skipped(round: &RoundJson) -> Markup {
+fn render_skipped(round: &RoundJson) -> Html {
     html! { @for (id, count) in round.skipped_groups() { (footnote(msg!(id, count))) } }
 }
 
 /// Renders how far the last round has come.
-fn render_last_round(round: &RoundJson) -> Markup {
+fn render_last_round(round: &RoundJson) -> Html {
     let (state, remark) = match round.state.known() {
-        Some(RoundState::None) => return Markup::default(),
+        Some(RoundState::None) => return Html::default(),
         Some(RoundState::Running) => (
             tag(Tone::Ask, "page-serve-all-sending"),
             footnote("page-serve-all-running"),
@@ -110,7 +110,7 @@ fn render_last_round(round: &RoundJson) -> Markup {
             tag(Tone::Bad, "page-serve-all-halted"),
             paragraph(failure_text("page-serve-all-stopped")),
         ),
-        _ => (tag(Tone::Good, "page-serve-all-sent"), Markup::default()),
+        _ => (tag(Tone::Good, "page-serve-all-sent"), Html::default()),
     };
     let is_running = round.state == RoundState::Running;
 

@@ -7,7 +7,7 @@ use allod_protocol::{model::postal::LINE_NAMES, step::command::Delivery};
 use allod_text::time_text::{self, TimeBound};
 use itertools::Itertools;
 use jiff::tz::TimeZone;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::Step;
 use crate::{
@@ -61,7 +61,7 @@ fn show_form(context: &PageContext, sent: &FormData) -> PageResult {
     let fields = NAME_FIELDS.iter().chain(&LINE_NAMES).chain(&OTHER_FIELDS);
     let selectors = Vec::from_iter(fields.map(|field| format!("{ME}/{field}")));
     let offered = groups_of_selectors(&locale(), &selectors);
-    let checkbox = |id: &str, value: &str, label: Markup| {
+    let checkbox = |id: &str, value: &str, label: Html| {
         Choice::checkbox("what", id, value)
             .checked(ticked.contains(&value))
             .label(label)
@@ -151,7 +151,7 @@ fn confirm(
     })
 }
 
-fn render_hidden_answers(sent: &FormData) -> Markup {
+fn render_hidden_answers(sent: &FormData) -> Html {
     html! {
         @for value in sent.values("what") { (hidden_field("what", value)) }
         @for name in INPUTS { (hidden_field(name, sent.value(name))) }
@@ -177,13 +177,13 @@ fn show_unfinished(
             .padded(footnote(render_outcome(answer))))
         (context.form(HERE, html! {
             (render_hidden_answers(sent))
-            (decision(Markup::default(), secondary_button_to(HERE, "page-not-now"), send_again))
+            (decision(Html::default(), secondary_button_to(HERE, "page-not-now"), send_again))
         }))
     })
 }
 
 /// Says how many have the report, how many get it later, and who can't get it.
-fn render_outcome(answer: &ReportedBreachJson) -> Markup {
+fn render_outcome(answer: &ReportedBreachJson) -> Html {
     let reached = answer
         .deliveries
         .iter()

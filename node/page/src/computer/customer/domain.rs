@@ -7,7 +7,7 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_messages::letter_format::attachment;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     computer::{checkout, tabs::for_a_company},
@@ -82,7 +82,7 @@ async fn show_screen(context: &PageContext, typed: &str) -> PageResult {
 }
 
 /// Renders the steps that publish the file.
-fn render_steps(context: &PageContext, own: &OwnDomainJson) -> Markup {
+fn render_steps(context: &PageContext, own: &OwnDomainJson) -> Html {
     let download = html! { a.button.quiet href=(FILE) download { (say("label-download")) } };
     let check = context.post_form(
         "/shop/domain/check",
@@ -105,11 +105,11 @@ fn render_steps(context: &PageContext, own: &OwnDomainJson) -> Markup {
     Card::new(bdi(&own.domain))
         .part(rows(steps))
         .part(fold("page-code-as-text", html! { pre.code { (own.file) } }))
-        .render()
+        .to_html()
 }
 
 /// Renders the forms that change the site or its key, or remove it.
-fn render_changes(context: &PageContext, site_input: Markup) -> Markup {
+fn render_changes(context: &PageContext, site_input: Html) -> Html {
     let action = |title: &'static str, path: &str, consequence: &'static str| {
         context.folded_form(title, path, title, footnote(consequence))
     };
@@ -121,7 +121,7 @@ fn render_changes(context: &PageContext, site_input: Markup) -> Markup {
 }
 
 /// Says what the check of the web site found.
-fn render_check_result(own: &OwnDomainJson) -> Markup {
+fn render_check_result(own: &OwnDomainJson) -> Html {
     let id = match own.state.known() {
         Some(DomainState::Proven) => "page-serve-site-proven",
         Some(DomainState::Denied) if own.is_redirected => "domain-own-redirected",

@@ -11,7 +11,7 @@ use axum::{
     routing,
 };
 use data_encoding::BASE64;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{load_customer, render_identity, subpath};
 use crate::framework::{
@@ -59,7 +59,7 @@ struct Typed<'t> {
 }
 
 impl Typed<'_> {
-    fn render_input(&self, name: &str, label: impl Phrase) -> Markup {
+    fn render_input(&self, name: &str, label: impl Phrase) -> Html {
         let value = self.sent.value(name);
         let field = if name.ends_with("_date") {
             Field::date(name, label, value)
@@ -70,7 +70,7 @@ impl Typed<'_> {
     }
 
     /// Renders the inputs that every invoice needs. Only the owner may name another bank account.
-    fn render_main_inputs(&self, context: &PageContext) -> Markup {
+    fn render_main_inputs(&self, context: &PageContext) -> Html {
         html! {
             div.fields {
                 (self.render_input("number", label_of("number")))
@@ -99,7 +99,7 @@ impl Typed<'_> {
     }
 
     /// Renders the disclosures with the lines, and with what a deposit or a credit note needs.
-    fn render_folds(&self, context: &PageContext) -> Markup {
+    fn render_folds(&self, context: &PageContext) -> Html {
         html! {
             details.fold #lines open[!read_lines(self.sent).is_empty()] {
                 summary { (say("page-serve-invoice-lines")) }
@@ -118,7 +118,7 @@ impl Typed<'_> {
         }
     }
 
-    fn render_line(&self, number: usize) -> Markup {
+    fn render_line(&self, number: usize) -> Html {
         html! {
             fieldset {
                 (legend(msg!("page-serve-invoice-line", number)))
@@ -135,7 +135,7 @@ impl Typed<'_> {
 }
 
 /// The usual label of an invoice's field.
-fn label_of(field: &str) -> Markup {
+fn label_of(field: &str) -> Html {
     html! { (field_label(&locale(), INVOICE_KIND, field)) }
 }
 

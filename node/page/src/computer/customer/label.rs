@@ -17,6 +17,7 @@ use allod_api::{
 };
 use allod_client::{Client, ClientError};
 use allod_messages::{
+    HtmlExt,
     fields::{self, FieldGroup, ME, split_path},
     plain,
 };
@@ -31,7 +32,7 @@ use allod_text::{
 };
 use axum::{http::StatusCode, response::IntoResponse};
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{group_into_details, load_customer, render_purpose, subpath};
 use crate::framework::{
@@ -168,20 +169,15 @@ impl Label {
 
     /// Renders the values with their purpose and end. It is empty if there are none. Several
     /// addresses each have their buttons, which lead back to `return_path`.
-    pub fn render_values(
-        &self,
-        context: &PageContext,
-        peer: &PeerJson,
-        return_path: &str,
-    ) -> Markup {
+    pub fn render_values(&self, context: &PageContext, peer: &PeerJson, return_path: &str) -> Html {
         if let Some(refusal) = &self.refusal {
             return paragraph(failure_text(bdi(refusal)));
         }
         if !self.has_values() {
-            return Markup::default();
+            return Html::default();
         }
         let Some(purpose) = &self.purpose else {
-            return Markup::default();
+            return Html::default();
         };
 
         let has_own_buttons = self.parts.len() > 1 && may_act(context, peer);
@@ -195,7 +191,7 @@ impl Label {
         }
     }
 
-    fn render_part(&self, part: &AddressPart, purpose: &str, is_first: bool) -> Markup {
+    fn render_part(&self, part: &AddressPart, purpose: &str, is_first: bool) -> Html {
         let all = part.values.fields.iter().map(|field| field.path.as_str());
         let mut paths = all.collect_vec();
         if paths.iter().any(|path| is_on_label(path)) {
@@ -226,7 +222,7 @@ impl Label {
                 @let end = self.render_end(part, &detail.selectors);
                 p {
                     (muted_text(bdi(&detail.label))) " " (marked(bdi(&fields::shortened(&detail.value))))
-                    @if end.0 != until.0 { " " span.hint { (end) } }
+                    @if end.source() != until.source() { " " span.hint { (end) } }
                 }
             }
         }
@@ -250,7 +246,7 @@ impl Label {
     }
 
     /// Says until when these paths are lent. It gives one end only if all of them share it.
-    fn render_end(&self, part: &AddressPart, paths: &[impl AsRef<str>]) -> Markup {
+    fn render_end(&self, part: &AddressPart, paths: &[impl AsRef<str>]) -> Html {
         let ends: Vec<Option<Timestamp>> = paths
             .iter()
             .map(|path| self.end_of(part, path.as_ref()))
@@ -260,7 +256,10 @@ impl Label {
         };
 
         let until = locale().until(Some(first));
-        if ends.iter().all(|end| locale().until(*end).0 == until.0) {
+        if ends
+            .iter()
+            .all(|end| locale().until(*end).source() == until.source())
+        {
             until
         } else {
             say(msg!("page-until-some", until))
@@ -281,19 +280,19 @@ impl Label {
 
     /// Renders the button that asks for the whole address, if it is incomplete and not asked for yet.
     /// Her own Today offers that only where a single loan names the address.
-    fn render_address_ask(&self, context: &PageContext, peer: &PeerJson) -> Markup {
+    fn render_address_ask(&self, context: &PageContext, peer: &PeerJson) -> Html {
         match &self.purpose {
             Some(purpose) if self.is_incomplete() && !self.is_address_asked => context.post_form(
                 subpath(peer, "ask"),
                 html! { (hidden_address_ask(purpose)) (secondary_button("counter-ask-address")) },
             ),
-            _ => Markup::default(),
+            _ => Html::default(),
         }
     }
 
     /// Renders why there are no values, or that their address is incomplete. It is for a screen that
     /// does not list the loans.
-    pub fn render_state(&self, peer: &PeerJson) -> Markup {
+    pub fn render_state(&self, peer: &PeerJson) -> Html {
         let lapses = lapse::first(&self.loans);
         if self.has_values() || self.refusal.is_some() {
             html! { @if self.is_incomplete() { p { (incomplete_tag()) } } }
@@ -352,10 +351,10 @@ impl Label {
         peer: &PeerJson,
         part: &AddressPart,
         return_path: &str,
-    ) -> Markup {
+    ) -> Html {
         let is_first = std::ptr::eq(part, &self.parts[0]);
         let buttons =
-            |to: &str, loan: Option<&GrantJson>, copy: Markup, print: Markup, is_main: bool| {
+            |to: &str, loan: Option<&GrantJson>, copy: Html, print: Html, is_main: bool| {
                 context.actions_form(
                     Url::new(&subpath(peer, "passed")).with_param("then", return_path),
                     html! {
@@ -421,9 +420,9 @@ impl Label {
         context: &PageContext,
         peer: &PeerJson,
         return_path: &str,
-    ) -> Markup {
+    ) -> Html {
         if !may_act(context, peer) {
-            return Markup::default();
+            return Html::default();
         }
 
         let ready = Url::new(&subpath(peer, "ready")).with_param("then", return_path);
@@ -714,7 +713,7 @@ async fn show_sheet(context: PageContext, id: String, sent: FormData) -> PageRes
     })
 }
 
-pub fn render_printable(lines: &[String]) -> Markup {
+pub fn render_printable(lines: &[String]) -> Html {
     html! {
         article.letter {
             p.value #label { @for (place, line) in lines.iter().enumerate() { @if place > 0 { br; } (bdi(line)) } }
@@ -723,7 +722,7 @@ pub fn render_printable(lines: &[String]) -> Markup {
     }
 }
 
-pub fn render_copyable(lines: &[String]) -> Markup {
+pub fn render_copyable(lines: &[String]) -> Html {
     let area = html! { textarea #label readonly rows=(lines.len()) { (lines.join("\n")) } };
     html! {
         div.part data-copy=(say_text("counter-copy")) data-copied=(say_text("counter-copied")) {

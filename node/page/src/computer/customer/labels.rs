@@ -2,7 +2,7 @@
 
 use allod_api::{ForgetPeer, PeerJson, RenamePeer, SetPeerCustomer, Text};
 use allod_messages::customers::short_number;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{load_customer, render_identity, subpath};
 use crate::{
@@ -22,7 +22,7 @@ pub fn routes() -> Routes {
 }
 
 /// Renders the disclosure of a customer's screen with the form for their name.
-pub fn render_rename(context: &PageContext, peer: &PeerJson) -> Markup {
+pub fn render_rename(context: &PageContext, peer: &PeerJson) -> Html {
     let path = subpath(peer, "name");
     context.folded_form("page-company-rename", path, "page-save", name_field(peer))
 }

@@ -13,7 +13,7 @@ use allod_messages::{
 use allod_protocol::model::postal::Line;
 use allod_protocol::step::command::{GrantState, Mode, PeerState, PurgeState};
 use allod_text::time_text::now;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     back_to_customer, group_into_details,
@@ -41,7 +41,7 @@ pub fn render_running(
     peer: &PeerJson,
     loans: &[&GrantJson],
     label: &Label,
-) -> Markup {
+) -> Html {
     let card = Card::new("page-serve-lends").id("lent");
     if loans.is_empty() {
         let ask = html! {
@@ -52,7 +52,7 @@ pub fn render_running(
         return card
             .part(empty_state(Icon::Person, "page-has-nothing", ask))
             .padded(label.render_actions(context, peer, &customer_path(&peer.id)))
-            .render();
+            .to_html();
     }
 
     let listed = loans
@@ -68,7 +68,7 @@ pub fn render_running(
         ))
         .part(render_values_form(context, peer, loans, is_all_shown))
         .footer(footnote("counter-told"))
-        .render()
+        .to_html()
 }
 
 /// Whether a loan's row says something that its values don't.
@@ -123,12 +123,12 @@ fn render_values_form(
     peer: &PeerJson,
     loans: &[&GrantJson],
     is_all_shown: bool,
-) -> Markup {
+) -> Html {
     let readable = loans.iter().filter(|loan| !loan.has_lapsed(now()));
     let mut purposes: BTreeSet<&str> = readable.map(|loan| loan.purpose.as_str()).collect();
     purposes.retain(|purpose| locale().has(&purpose_id(purpose)));
     let Some(first) = purposes.first() else {
-        return Markup::default();
+        return Html::default();
     };
 
     let note = html! { input #reason type="text" name="reason" autocomplete="off" maxlength="60"; };
@@ -155,7 +155,7 @@ fn render_values_form(
 }
 
 /// Renders what was taken back or has run out, and which systems have yet to delete their copies.
-pub fn render_ended(peer: &PeerJson, held: &[&GrantJson], waits_for: &[String]) -> Markup {
+pub fn render_ended(peer: &PeerJson, held: &[&GrantJson], waits_for: &[String]) -> Html {
     let ended = held
         .iter()
         .filter(|grant| !grant.is_open() || !grant.taken_back.is_empty())
@@ -170,7 +170,7 @@ pub fn render_ended(peer: &PeerJson, held: &[&GrantJson], waits_for: &[String]) 
         .id("ended")
         .part(rows(ended.map(|grant| ended_row(grant))))
         .footer(waiting)
-        .render()
+        .to_html()
 }
 
 fn ended_row(grant: &GrantJson) -> Row {
@@ -316,7 +316,7 @@ fn values_card(peer: &PeerJson, contact: &[FieldJson], lent: &[FieldJson]) -> Ca
         return card.part(empty_state(
             Icon::Eye,
             "page-serve-values-none",
-            Markup::default(),
+            Html::default(),
         ));
     }
 

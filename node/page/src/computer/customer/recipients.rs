@@ -3,7 +3,7 @@
 use allod_api::{AddRecipient, ListRecipients, RemoveRecipient};
 use allod_messages::fields;
 use allod_protocol::model::path::ONLY_FOR;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::render_purpose;
 use crate::{
@@ -55,7 +55,7 @@ async fn show_screen(context: &PageContext, sent: &FormData) -> PageResult {
         (headline("page-settings-firm-recipients"))
         (card(html! {
             (table)
-            @if recipients.is_empty() { (empty_state(Icon::Truck, "recipients-empty", Markup::default())) }
+            @if recipients.is_empty() { (empty_state(Icon::Truck, "recipients-empty", Html::default())) }
             details.fold open[recipients.is_empty() || sent.has("purpose")] {
                 summary { (say("recipients-add")) }
                 (render_form(context, sent))
@@ -79,7 +79,7 @@ fn offered_details() -> Vec<(String, Vec<String>)> {
     offered
 }
 
-fn render_form(context: &PageContext, sent: &FormData) -> Markup {
+fn render_form(context: &PageContext, sent: &FormData) -> Html {
     let choices = html! {
         @for (name, selectors) in &offered_details() {
             @let id = format!("gets_{name}");

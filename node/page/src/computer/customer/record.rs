@@ -10,7 +10,7 @@ use allod_messages::fields::{
 use allod_protocol::sharing::gift::ID_PREFIX;
 use allod_search::links::phone_key;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::group_into_details;
 use crate::{
@@ -54,9 +54,9 @@ async fn show_unconnected(context: PageContext, id: String) -> PageResult {
 }
 
 /// Renders the record on the customer's screen. `lent` has the selectors of their running loans.
-pub fn render_card(contact: &[FieldJson], lent: &[&String]) -> Markup {
+pub fn render_card(contact: &[FieldJson], lent: &[&String]) -> Html {
     let Some(first) = contact.first() else {
-        return Markup::default();
+        return Html::default();
     };
 
     // Under this path, a label does not repeat whose record it is.
@@ -84,7 +84,7 @@ pub fn render_card(contact: &[FieldJson], lent: &[&String]) -> Markup {
                 (footnote(msg!("customer-record-may-differ", things = list_peer_details(&also_lent))))
             }
         })
-        .render()
+        .to_html()
 }
 
 /// Renders what is lent beside the record, with a tag on each difference. The `details` are made of
@@ -93,7 +93,7 @@ pub fn render_comparison(
     contact: &[FieldJson],
     details: &[FieldGroup],
     lent: &[FieldJson],
-) -> Markup {
+) -> Html {
     let lines = details.iter().map(|detail| {
         let line = TableLine::new(bdi(&detail.label)).cell(marked_value(&shortened(&detail.value)));
         let (own, differs) = compare_with_record(contact, detail, lent);
@@ -114,7 +114,7 @@ pub fn render_comparison(
         .column("customers-column-record")
         .state_column("page-status")
         .lines(lines)
-        .render()
+        .to_html()
 }
 
 /// What the record has of a lent detail, and whether a part that both have differs.

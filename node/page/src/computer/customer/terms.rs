@@ -6,7 +6,7 @@ use allod_api::{
 };
 use allod_messages::terms::title;
 use allod_protocol::sharing::terms::sets::BUILT_IN;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     computer::tabs::for_a_company,
@@ -45,7 +45,7 @@ async fn show(context: PageContext) -> PageResult {
         (context.form(HERE, html! {
             (no_default_button())
             div.columns { @for (index, set) in sets.iter().enumerate() { (render_set(index, set)) } }
-            (decision("page-serve-terms-binding", Markup::default(), main_button("page-serve-terms-do")))
+            (decision("page-serve-terms-binding", Html::default(), main_button("page-serve-terms-do")))
         }))
     })
 }
@@ -57,7 +57,7 @@ fn proposal_row(proposal: &ProposalJson) -> Row {
 }
 
 /// Renders a set of terms with its checkbox.
-fn render_set(index: usize, set: &TermsJson) -> Markup {
+fn render_set(index: usize, set: &TermsJson) -> Html {
     let checkbox = Choice::checkbox("terms", &format!("set{index}"), &set.terms)
         .checked(set.accepted)
         .label(bold(bdi(&title(&set.terms, lang()))));

@@ -10,7 +10,7 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_messages::customers::{describe_deed, name, time_element};
 use allod_text::time_text;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::link;
 use crate::framework::{
@@ -50,7 +50,7 @@ pub async fn items(
 
 /// Renders the notice of a screen that does not know all customers yet. The message `missing` says
 /// what it may lack.
-pub fn still_reading(context: &PageContext, missing: &'static str) -> Markup {
+pub fn still_reading(context: &PageContext, missing: &'static str) -> Html {
     let notice = Notice::new(Icon::Clock, missing)
         .title("starting-title")
         .link(context.current_uri.to_string(), "page-look-again");
@@ -94,8 +94,8 @@ fn request_item(request: &DueRequestJson) -> NewsItem {
 }
 
 /// Names the customers because of whom a file has to be deleted.
-pub fn why_to_delete(download: &DownloadJson) -> Markup {
-    let mut people: Vec<Markup> = download.delete_for.iter().map(link).collect();
+pub fn why_to_delete(download: &DownloadJson) -> Html {
+    let mut people: Vec<Html> = download.delete_for.iter().map(link).collect();
     if download.more {
         people.push(say("customers-more"));
     }
@@ -146,7 +146,7 @@ fn held_item(held: &HeldPurgesJson) -> NewsItem {
 }
 
 /// Renders what customers did, as rows for a card.
-pub fn deeds(deeds: &[CustomerDeedJson], names: &CustomerNames) -> Markup {
+pub fn deeds(deeds: &[CustomerDeedJson], names: &CustomerNames) -> Html {
     rows(deeds.iter().map(|CustomerDeedJson { who, did }| {
         Row::new(html! { (link_to(customer_path(&who.person), names.render_who(who))) (shared_number_tag(who)) })
             .badge(names.badge(who))

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_api::ListContracts;
 use allod_messages::insights::found::ContractSummary;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     computer::{collected_folders::offer_news, insights::detected_contracts::sections},
@@ -15,23 +15,23 @@ use crate::{
 const CONTRACTS_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Renders the offer to pick up the bank's next statements, if Allod finds where this one lies.
-pub(super) async fn render_folder_offer(context: &PageContext) -> Markup {
+pub(super) async fn render_folder_offer(context: &PageContext) -> Html {
     let reader = NewsContext::for_screen(context);
     match context
         .with_timeout(CONTRACTS_TIMEOUT, offer_news(&reader))
         .await
     {
         Some(Ok(offers)) if !offers.is_empty() => card(render_list(&offers)),
-        _ => Markup::default(),
+        _ => Html::default(),
     }
 }
 
 /// Renders the contracts, or says that there are none yet.
-pub(super) async fn render(context: &PageContext) -> Markup {
+pub(super) async fn render(context: &PageContext) -> Html {
     let request = context.try_call(ListContracts::new());
     let contracts = match context.with_timeout(CONTRACTS_TIMEOUT, request).await {
         Some(Ok(contracts)) => contracts.items,
-        Some(Err(_)) => return Markup::default(),
+        Some(Err(_)) => return Html::default(),
         None => {
             let refresh = link_to("/import/done", "page-look-again");
             return html! { div data-wait { (card(empty_state(Icon::Clock, "insights-found-waiting", refresh))) } };
@@ -44,7 +44,7 @@ pub(super) async fn render(context: &PageContext) -> Markup {
         None => card(empty_state(
             Icon::Contract,
             "insights-none-renews",
-            Markup::default(),
+            Html::default(),
         )),
     }
 }

@@ -3,7 +3,7 @@
 use allod_api::{RemovePath, SetFields, SetItemJson};
 use allod_messages::fields;
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 use serde_json::Value;
 
 use super::{LastUpload, Outcome, last_outcomes};
@@ -63,7 +63,7 @@ pub(super) async fn ask(context: PageContext) -> PageResult {
 }
 
 /// Renders the two values to choose from. The current one is preselected.
-fn render_choices(place: usize, held: &HeldValue<'_>) -> Markup {
+fn render_choices(place: usize, held: &HeldValue<'_>) -> Html {
     let locale = locale();
     let value = |value: &Value| marked_value(&fields::format_untyped(&locale, value));
     let current = locale.say_about_peers("page-held-have", &held.peers);

@@ -3,7 +3,7 @@
 use allod_api::{BroughtState, ImportedJson, SkippedJson, file_format::Format};
 use allod_messages::{Facts, Message, describe_skipped, fields};
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     Outcome, contracts, held_values, import_of, last_outcomes, number_column, render_file_form,
@@ -120,13 +120,13 @@ fn render_header(
     header.action(see).menu(menu)
 }
 
-fn render_passed_over(outcomes: &[Outcome]) -> Markup {
+fn render_passed_over(outcomes: &[Outcome]) -> Html {
     let files = outcomes
         .iter()
         .filter(|outcome| outcome.is_passed_over())
         .collect_vec();
     if files.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
 
     let named = files.iter().take(FILES_SHOWN).map(|file| {
@@ -157,7 +157,7 @@ fn render_file(context: &PageContext, place: usize, outcome: &Outcome) -> Card {
     }
 }
 
-fn render_bill_button(outcome: &Outcome) -> Markup {
+fn render_bill_button(outcome: &Outcome) -> Html {
     html! { @if let Some(form) = &outcome.bill_form { (secondary_button_to(form, "paper-bill-add-this")) } }
 }
 
@@ -180,16 +180,16 @@ fn with_answer(card: Card, place: usize, outcome: &Outcome, answer: &ImportedJso
                 let names = state.map(|state| render_names(answer, state, count));
                 Row::new(label)
                     .line(names.unwrap_or_default())
-                    .end(bold(locale().amount(&count.to_string()).render()))
+                    .end(bold(locale().amount(&count.to_string()).to_html()))
             });
 
     let skipped = answer.skipped.iter().take(SKIPPED_SHOWN);
-    let skipped = rows(skipped.map(|part| Row::plain(describe_skipped_part(part).render())));
+    let skipped = rows(skipped.map(|part| Row::plain(describe_skipped_part(part).to_html())));
     let mut card = card
         .part(rows(counts))
         .padded(render_remarks(outcome, answer));
     if !answer.skipped.is_empty() {
-        let count = tag(Tone::Doubt, answer.skipped.len().render());
+        let count = tag(Tone::Doubt, answer.skipped.len().to_html());
         card = card
             .padded(html! { h3 { (say("page-import-left-out")) " " (count) } })
             .part(skipped);
@@ -214,7 +214,7 @@ fn with_answer(card: Card, place: usize, outcome: &Outcome, answer: &ImportedJso
 }
 
 /// Names the first of the `count` records in this state, or else their kind.
-fn render_names(answer: &ImportedJson, state: BroughtState, count: u64) -> Markup {
+fn render_names(answer: &ImportedJson, state: BroughtState, count: u64) -> Html {
     let records = || answer.brought.iter().filter(|record| record.state == state);
     let mut names = records()
         .filter_map(|record| record.name.as_deref())
@@ -236,7 +236,7 @@ fn render_names(answer: &ImportedJson, state: BroughtState, count: u64) -> Marku
 }
 
 /// Renders what else there is to know about a customer list, mail or a PDF file.
-fn render_remarks(outcome: &Outcome, answer: &ImportedJson) -> Markup {
+fn render_remarks(outcome: &Outcome, answer: &ImportedJson) -> Html {
     html! {
         @if let Some(count) = answer.numbered { (paragraph(msg!("customer-list-numbered", count))) }
         @if let Some(count) = answer.mails { (paragraph(msg!("companies-mail-read", count))) }
@@ -254,7 +254,7 @@ fn render_remarks(outcome: &Outcome, answer: &ImportedJson) -> Markup {
 }
 
 /// Renders links to the screens that show what came in.
-fn render_links(answer: &ImportedJson) -> Markup {
+fn render_links(answer: &ImportedJson) -> Html {
     html! {
         @if answer.numbered.is_some() { (link_to("/customers", "page-place-customers")) }
         @if !locale().for_company {

@@ -8,7 +8,7 @@ use allod_api::{
 use allod_messages::imports::CellContent;
 use allod_messages::imports::{self, Question, is_payments, map_of};
 use axum::body::Bytes;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{LastUpload, Outcome, Table, import_file, import_of, last_outcomes, next_of};
 use crate::framework::{
@@ -48,26 +48,26 @@ pub(super) fn keep(context: &PageContext, place: usize, outcome: Outcome) {
 }
 
 /// Renders the first payments, or the totals of the readings, as they would be imported.
-pub(super) fn render_preview(table: &Understood) -> Markup {
+pub(super) fn render_preview(table: &Understood) -> Html {
     if !table.readings.is_empty() {
         let totals = imports::describe_readings(table, lang());
-        return rows(totals.iter().map(|total| Row::plain(total.render())));
+        return rows(totals.iter().map(|total| Row::plain(total.to_html())));
     }
 
     let payments = table.rows.iter().map(|payment| {
         let [day, payee, amount] = imports::describe_payment(payment, lang());
         Row::new(bdi(&payee))
-            .line(day.render())
-            .end(bold(amount.render()))
+            .line(day.to_html())
+            .end(bold(amount.to_html()))
     });
     html! {
         (rows(payments))
-        div.part { (footnote(imports::describe_counts(table, lang()).render())) }
+        div.part { (footnote(imports::describe_counts(table, lang()).to_html())) }
     }
 }
 
 /// Renders the first rows as they are in the file.
-fn render_cells(table: &Understood) -> Markup {
+fn render_cells(table: &Understood) -> Html {
     let columns = || {
         table.columns.iter().enumerate().filter(|(_, column)| {
             CellContent::parse(&column.holds) != Some(CellContent::Nothing)
@@ -100,7 +100,7 @@ fn render_cells(table: &Understood) -> Markup {
 
 /// A guess at a column is preselected, since the payments show whether it is right. A guess at
 /// anything else is not.
-fn render_question(question: &Question, table: &Understood) -> Markup {
+fn render_question(question: &Question, table: &Understood) -> Html {
     let key = question.topic.key();
     let is_open = table.unsure.contains(&question.topic);
     if question.is_column() || question.topic == Topic::Kind {
@@ -111,7 +111,7 @@ fn render_question(question: &Question, table: &Understood) -> Markup {
                 }
             }
         };
-        return labelled_control(&key, &question.text.render(), select);
+        return labelled_control(&key, &question.text.to_html(), select);
     }
 
     let is_several = question.topic == Topic::Out;
@@ -162,7 +162,7 @@ pub(super) async fn ask(context: PageContext, place: String) -> PageResult {
         (back_link("/import/done", "label-import"))
         (heading(msg!("page-table-title", file = &outcome.name), "page-table-lead"))
         (Card::new("page-table-cells").part(render_cells(&table)))
-        (even_sides(Card::new("page-table-questions").part(questions).render(), preview.render()))
+        (even_sides(Card::new("page-table-questions").part(questions).to_html(), preview.to_html()))
     })
 }
 

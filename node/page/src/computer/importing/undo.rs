@@ -2,7 +2,7 @@
 
 use allod_api::{ListImports, UndoImport};
 use allod_messages::fields;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::file_names;
 use crate::framework::{
@@ -41,7 +41,7 @@ pub(super) async fn ask(context: PageContext, id: String) -> PageResult {
     })
 }
 
-fn render_decision(line: &'static str, button: &'static str) -> Markup {
+fn render_decision(line: &'static str, button: &'static str) -> Html {
     decision(
         line,
         secondary_button_to("/import", "page-remove-not"),

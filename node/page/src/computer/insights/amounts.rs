@@ -1,7 +1,7 @@
 //! Formats the amounts of money and the days that the control API gives as text.
 
 use allod_messages::insights::figures::{parse_day, parse_number};
-use maud::Markup;
+use maud::Html;
 use rust_decimal::Decimal;
 
 use crate::framework::parts::*;
@@ -24,7 +24,7 @@ pub fn is_within(text: &str, days: i64) -> bool {
 /// `true`.
 pub fn unsigned_list<'a>(
     all: impl Iterator<Item = (&'a String, &'a String)> + Clone,
-) -> (Markup, bool) {
+) -> (Html, bool) {
     let is_negative = all
         .clone()
         .all(|(amount, _)| parse_number(amount) < Decimal::ZERO);

@@ -11,7 +11,7 @@ use allod_messages::insights::{
 };
 use itertools::Itertools;
 use jiff::civil::Date;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use rust_decimal::Decimal;
 
 use crate::framework::parts::*;
@@ -75,25 +75,25 @@ pub struct Chart<'c> {
 
 impl Chart<'_> {
     /// Draws the chart and its folded table, as parts of a card.
-    pub fn draw(&self) -> Markup {
+    pub fn draw(&self) -> Html {
         self.draw_linked(&[], &|place| place + 1 == self.columns.len())
     }
 
     /// Draws a chart whose columns lead to `links`, in their order. The chosen columns are darker.
-    pub fn draw_linked(&self, links: &[Url], is_chosen: &dyn Fn(usize) -> bool) -> Markup {
+    pub fn draw_linked(&self, links: &[Url], is_chosen: &dyn Fn(usize) -> bool) -> Html {
         self.with_table(&self.picture(links, is_chosen), links)
     }
 
     /// Draws points between the lowest and the highest value, for figures that vary too little for
     /// bars from zero.
-    pub fn draw_points(&self) -> Markup {
+    pub fn draw_points(&self) -> Html {
         let known = self
             .columns
             .iter()
             .enumerate()
             .filter_map(|(place, column)| Some(((*column.values.first()?)?, place)));
         let Some((least, most)) = known.clone().minmax().into_option() else {
-            return Markup::default();
+            return Html::default();
         };
 
         let y = |value| {
@@ -118,14 +118,14 @@ impl Chart<'_> {
         self.with_table(&picture, &[])
     }
 
-    fn with_table(&self, picture: &Markup, links: &[Url]) -> Markup {
+    fn with_table(&self, picture: &Html, links: &[Url]) -> Html {
         let rows = self.columns.iter().enumerate().map(|(place, column)| {
             let cell = |value: &Option<Decimal>| match (value.map(self.written), links.get(place)) {
                 (Some(figure), Some(link)) => payments_link(link, figure),
-                (figure, _) => figure.as_deref().unwrap_or("–").render(),
+                (figure, _) => figure.as_deref().unwrap_or("–").to_html(),
             };
             (
-                column.long.render(),
+                column.long.to_html(),
                 column.values.iter().map(cell).collect(),
             )
         });
@@ -140,7 +140,7 @@ impl Chart<'_> {
         }
     }
 
-    fn picture(&self, links: &[Url], is_chosen: &dyn Fn(usize) -> bool) -> Markup {
+    fn picture(&self, links: &[Url], is_chosen: &dyn Fn(usize) -> bool) -> Html {
         let top = |column: &Column| {
             column
                 .values
@@ -158,7 +158,7 @@ impl Chart<'_> {
             .enumerate()
             .max_by_key(|(_, top)| *top)
         else {
-            return Markup::default();
+            return Html::default();
         };
 
         let percent = |columns| self.percent(columns);
@@ -200,7 +200,7 @@ impl Chart<'_> {
     }
 
     /// Writes a column's figure, which must stay inside the picture.
-    fn figure(&self, place: usize, y: usize, value: Decimal) -> Markup {
+    fn figure(&self, place: usize, y: usize, value: Decimal) -> Html {
         let count = self.columns.len().max(LABELS_MAX);
         let edge = if count > MONTHS {
             count / LABELS_MAX
@@ -215,7 +215,7 @@ impl Chart<'_> {
         html! { text class=(anchor) x=(self.percent(place as f64 + offset)) y=(y) { ((self.written)(value)) } }
     }
 
-    fn axis(&self) -> Markup {
+    fn axis(&self) -> Html {
         let count = self.columns.len();
         let every = count.div_ceil(LABELS_MAX);
         // The label of a narrow column would reach out of the picture, so the last one has none.
@@ -242,10 +242,10 @@ impl Chart<'_> {
 fn render_table(
     caption: impl Title,
     titles: &[String],
-    rows: Vec<(Markup, Vec<impl Render>)>,
-) -> Markup {
+    rows: Vec<(Html, Vec<impl ToHtml>)>,
+) -> Html {
     let Some((name_title, figure_titles)) = titles.split_first() else {
-        return Markup::default();
+        return Html::default();
     };
 
     let lines = rows.into_iter().map(|(name, cells)| {
@@ -257,5 +257,5 @@ fn render_table(
         .iter()
         .fold(Table::new(caption, name_title), Table::number_column)
         .lines(lines)
-        .render()
+        .to_html()
 }

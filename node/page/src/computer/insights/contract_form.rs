@@ -7,7 +7,7 @@ use allod_api::{ContractJson, ContractPeriod, CorrectContract, ListContracts, Pr
 use allod_messages::insights::figures::{parse_number, price};
 use itertools::chain;
 use jiff::civil::Date;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     amounts::money,
@@ -102,7 +102,7 @@ fn read_corrections(contract: &ContractJson) -> FormData {
 }
 
 /// The label of the price, with what applies while the field is empty.
-fn render_price_label(contract: &ContractJson) -> Markup {
+fn render_price_label(contract: &ContractJson) -> Html {
     let found = match (&contract.overruled, contract.source) {
         (Some(overruled), _) => overruled,
         (None, PriceSource::Unknown | PriceSource::Correction) => return say("contracts-price"),

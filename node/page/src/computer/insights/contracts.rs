@@ -14,7 +14,7 @@ use allod_messages::{
     rights,
 };
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use rust_decimal::Decimal;
 
 use super::{
@@ -113,7 +113,7 @@ fn total_rise(contract: &ContractJson) -> Option<Decimal> {
 }
 
 /// Renders the tag of a price that went up, if it did.
-pub(super) fn render_rise(contract: &ContractJson) -> Markup {
+pub(super) fn render_rise(contract: &ContractJson) -> Html {
     html! {
         @if let Some(rise) = recent_rise(contract) {
             (tag(Tone::Ask, msg!("contracts-rise", amount = locale().money(rise, &contract.unit))))
@@ -129,7 +129,7 @@ pub(super) fn near_notice_day(contract: &ContractJson) -> Option<&String> {
 }
 
 /// Renders the tags of all that changes: a rise, an announced price, and the last day for notice.
-fn render_changes(contract: &ContractJson) -> Markup {
+fn render_changes(contract: &ContractJson) -> Html {
     html! {
         @if let Some(announced) = &contract.announced {
             @let amount = money(&announced.value, &contract.unit);
@@ -175,7 +175,7 @@ pub(super) fn monthly_price(contract: &ContractJson) -> String {
 }
 
 /// Renders its price, unless that is the same as its [`monthly_price`].
-pub(super) fn render_other_rhythm(contract: &ContractJson) -> Markup {
+pub(super) fn render_other_rhythm(contract: &ContractJson) -> Html {
     html! { @if contract.per_year != 12 { (price(&locale(), contract)) } }
 }
 
@@ -188,7 +188,7 @@ pub(super) fn describe_next_day(contract: &ContractJson) -> Message {
     )
 }
 
-fn render_next_payment(contract: &ContractJson) -> Markup {
+fn render_next_payment(contract: &ContractJson) -> Html {
     if contract.count == 0 && contract.bill.is_none() {
         return say("contracts-not-paid-yet");
     }
@@ -228,7 +228,7 @@ fn build_running_table(
     let build_line = |contract: &ContractJson| {
         let amount = link_to(
             source_path(context, contract),
-            monthly_price(contract).render(),
+            monthly_price(contract).to_html(),
         );
         begin_line(contract)
             .cell(render_next_payment(contract))
@@ -255,7 +255,7 @@ fn build_ended_table(context: &PageContext, contracts: &[ContractJson]) -> Table
             .cell(render_end_tag(contract))
             .number(link_to(
                 source_path(context, contract),
-                price(&locale(), contract).render(),
+                price(&locale(), contract).to_html(),
             ))
             .menu(build_line_menu(context, contract))
     };
@@ -267,7 +267,7 @@ fn build_ended_table(context: &PageContext, contracts: &[ContractJson]) -> Table
         .lines(contracts.iter().map(build_line))
 }
 
-fn render_end(contract: &ContractJson) -> Markup {
+fn render_end(contract: &ContractJson) -> Html {
     let Some(cancelled) = &contract.cancelled else {
         return say("contracts-final-bill");
     };
@@ -279,7 +279,7 @@ fn render_end(contract: &ContractJson) -> Markup {
     }
 }
 
-fn render_end_tag(contract: &ContractJson) -> Markup {
+fn render_end_tag(contract: &ContractJson) -> Html {
     tag(
         Tone::Plain,
         if contract.cancelled.is_some() {
@@ -336,12 +336,12 @@ pub(super) fn path_of(contract: &ContractJson) -> String {
 }
 
 /// A contract's name, as a link to its screen.
-pub fn link(contract: &ContractJson) -> Markup {
+pub fn link(contract: &ContractJson) -> Html {
     name_link(path_of(contract), &full_name(&locale(), contract))
 }
 
 /// Renders a card for each contract with one company, for its page.
-pub fn section(context: &PageContext, contracts: &[ContractJson]) -> Markup {
+pub fn section(context: &PageContext, contracts: &[ContractJson]) -> Html {
     html! {
         @if !contracts.is_empty() {
             div.stack #contracts {
@@ -356,7 +356,7 @@ fn build_card(context: &PageContext, contract: &ContractJson) -> Card {
     let title = own_name(&locale, contract).map_or_else(|| say("contracts-one"), |name| bdi(&name));
     let source = link_to(source_path(context, contract), source_id(contract.source));
     let list = html! {
-        (fact("contracts-price", with_hint(price(&locale, contract).render(), source)))
+        (fact("contracts-price", with_hint(price(&locale, contract).to_html(), source)))
         @if contract.is_running() {
             (render_running_facts(contract))
         } @else {
@@ -374,7 +374,7 @@ fn build_card(context: &PageContext, contract: &ContractJson) -> Card {
     Card::new(title).part(facts(list)).footer(actions)
 }
 
-fn render_running_facts(contract: &ContractJson) -> Markup {
+fn render_running_facts(contract: &ContractJson) -> Html {
     let locale = locale();
     let next_payment = match &contract.bill {
         Some(bill) => link_to(document_path(bill), render_next_payment(contract)),
@@ -391,7 +391,7 @@ fn render_running_facts(contract: &ContractJson) -> Markup {
             (fact(msg!("contracts-before", day = date(since)), money(before, &contract.unit)))
         }
         @if let Some(announced) = &contract.announced {
-            @let new_price = price_at(&locale, contract, &announced.value).render();
+            @let new_price = price_at(&locale, contract, &announced.value).to_html();
             (fact(
                 msg!("contracts-from", day = date(&announced.from)),
                 link_to(document_path(&announced.document), new_price),

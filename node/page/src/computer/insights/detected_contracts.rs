@@ -2,7 +2,7 @@
 
 use allod_api::ContractJson;
 use allod_messages::insights::found::ContractSummary;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::contracts::{self, monthly_price, render_other_rhythm, render_rise};
 use crate::{
@@ -12,7 +12,7 @@ use crate::{
 
 /// Renders a card with the most expensive contracts, and those whose price went up. Before a home
 /// exists, there is no `context`, and nothing to link to or to correct.
-pub fn sections(summary: &ContractSummary, context: Option<&PageContext>) -> Markup {
+pub fn sections(summary: &ContractSummary, context: Option<&PageContext>) -> Html {
     let named = summary.highlights();
     let other_count = summary.contracts.len() - named.len();
     let others =
@@ -37,7 +37,7 @@ pub fn sections(summary: &ContractSummary, context: Option<&PageContext>) -> Mar
     if context.is_some() {
         card = card.link(contracts::HERE, "page-see-all");
     }
-    card.render()
+    card.to_html()
 }
 
 fn build_line(contract: &ContractJson, context: Option<&PageContext>) -> TableLine {

@@ -5,7 +5,7 @@ use allod_messages::insights::figures::{
     Series, format_month, format_quantity, group_name, month_name, months_before, parse_day,
     parse_number, share,
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 use rust_decimal::Decimal;
 
 use super::{
@@ -45,7 +45,7 @@ fn is_of_meter(series: &Series<'_>, meter: &MeterJson) -> bool {
     series.group == meter.group && series.unit == meter.unit
 }
 
-fn render_meter(meter: &MeterJson, months: &Series<'_>, days: Option<&Series<'_>>) -> Markup {
+fn render_meter(meter: &MeterJson, months: &Series<'_>, days: Option<&Series<'_>>) -> Html {
     let newest = Figure::new(
         html! { (group_name(&locale(), months.group)) },
         readings::newest_amount(months),
@@ -96,7 +96,7 @@ fn compare_years(meter: &MeterJson) -> Vec<Figure> {
 }
 
 /// Draws each month beside the same month of the year before, if there is such a pair.
-fn render_two_years(series: &Series<'_>) -> Markup {
+fn render_two_years(series: &Series<'_>) -> Html {
     let periods = series.periods();
     let december = series.last_period_start().last_of_year().first_of_month();
     let build_column = |first| Column {

@@ -3,7 +3,7 @@
 use allod_api::{AVERAGED, ListSums, SumPeriod, Url};
 use allod_messages::insights::figures::{Series, group_name};
 use itertools::chain;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::readings::{self, HEALTH_PATH};
 use crate::framework::{PageContext, PageResult, Tab, call_with_index, parts::*};
@@ -57,7 +57,7 @@ pub(super) async fn show(context: PageContext) -> PageResult {
         })
 }
 
-fn render_cards(cards: &[Card]) -> Markup {
+fn render_cards(cards: &[Card]) -> Html {
     html! { @for card in cards { (card) } }
 }
 

@@ -11,7 +11,7 @@ use allod_messages::{
     letter_format::long_date,
 };
 use jiff::{Span, civil::Date};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::chart::{Chart, Column, short_month};
 use crate::framework::{PageContext, PageError, parts::*};
@@ -43,7 +43,7 @@ pub(crate) fn instead_of_list(context: &PageContext, kind: &str) -> Result<(), P
 pub(super) async fn render_tabs(
     context: &PageContext,
     current_path: &str,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let kinds = context.list_first_page(ListKinds::new()).await?;
     let mut links = vec![(SPENDING_PATH, "insights-place")];
     for (path, name) in [
@@ -84,7 +84,7 @@ pub(super) async fn load_menu(
 }
 
 /// Renders what a screen shows until something is imported.
-pub(super) fn render_import_hint(text: &'static str, import_path: &str) -> Markup {
+pub(super) fn render_import_hint(text: &'static str, import_path: &str) -> Html {
     card(empty_state(
         Icon::Chart,
         text,
@@ -92,7 +92,7 @@ pub(super) fn render_import_hint(text: &'static str, import_path: &str) -> Marku
     ))
 }
 
-pub(super) fn render_skipped(count: u64) -> Markup {
+pub(super) fn render_skipped(count: u64) -> Html {
     html! { @if count > 0 { (Notice::new(Icon::Warning, msg!("insights-left-over", count))) } }
 }
 
@@ -114,7 +114,7 @@ pub(super) fn newest_amount(series: &Series<'_>) -> String {
 }
 
 /// Draws the last 30 days, 12 months or 20 years up to the newest figure.
-pub(super) fn render_chart(series: &Series<'_>, by: SumPeriod) -> Markup {
+pub(super) fn render_chart(series: &Series<'_>, by: SumPeriod) -> Html {
     let (count, step, period_title) = match by {
         SumPeriod::Day => (30, Span::new().days(1), "insights-column-day"),
         SumPeriod::Month => (12, Span::new().months(1), "insights-column-month"),

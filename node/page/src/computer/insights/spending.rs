@@ -14,7 +14,7 @@ use allod_messages::insights::{
 };
 use itertools::{Itertools, chain};
 use jiff::civil::Date;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use rust_decimal::Decimal;
 
 use super::chart::{Chart, Column, short_month, twelve_months};
@@ -155,7 +155,7 @@ impl Spending {
     }
 
     /// Renders the figures in each currency. `question` follows those in the main one.
-    pub(super) fn render(&self, context: &PageContext, question: &Markup) -> Markup {
+    pub(super) fn render(&self, context: &PageContext, question: &Html) -> Html {
         let mut counts = BTreeMap::<&str, u64>::new();
         for sum in chain!(&self.categories, &self.income, &self.left_out).flatten() {
             *counts.entry(&sum.unit).or_default() += sum.count;
@@ -174,14 +174,14 @@ impl Spending {
                 (question)
             } @else {
                 @let text = msg!("insights-nothing-then", when = self.view.chosen.when_text(&locale()));
-                (choice.part(empty_state(Icon::Chart, text, Markup::default())))
+                (choice.part(empty_state(Icon::Chart, text, Html::default())))
             }
             @for unit in currencies { (self.render_other_currency(context, unit)) }
             @for series in Series::by_unit(&self.future) { (render_future(&series)) }
         }
     }
 
-    fn render_other_currency(&self, context: &PageContext, unit: &str) -> Markup {
+    fn render_other_currency(&self, context: &PageContext, unit: &str) -> Html {
         // A rare currency would otherwise have figures about nothing.
         let is_only_beside = sum_in(&self.categories[0], unit).is_none()
             && sum_in(&self.categories[1], unit).is_some();
@@ -210,7 +210,7 @@ impl Spending {
             .first_of_year()
     }
 
-    fn render_years(&self) -> Markup {
+    fn render_years(&self) -> Html {
         let years: BTreeSet<Date> = self
             .months
             .iter()
@@ -218,7 +218,7 @@ impl Spending {
             .collect();
         let links = years
             .into_iter()
-            .map(|year| (Period::year(year).insights_url(), year.year().render()));
+            .map(|year| (Period::year(year).insights_url(), year.year().to_html()));
         tabs(
             "insights-column-year",
             Period::year(self.chosen_year()).insights_url().as_str(),
@@ -227,7 +227,7 @@ impl Spending {
     }
 
     /// Renders links to the months of the chosen year, and to the whole of it.
-    fn render_months(&self) -> Markup {
+    fn render_months(&self) -> Html {
         let whole_year = Period::year(self.chosen_year());
         html! {
             nav.months aria-label=(say_text("insights-column-month")) {
@@ -235,7 +235,7 @@ impl Spending {
                     @let short = short_month(first);
                     @if self.months.contains(&first) {
                         @let month = Period::month(first);
-                        @let name = with_screen_reader_text(short.render(), first.year());
+                        @let name = with_screen_reader_text(short.to_html(), first.year());
                         (nav_link(month.insights_url(), self.view.chosen == month, name))
                     } @else {
                         span.soft aria-hidden="true" { (short) }
@@ -257,7 +257,8 @@ impl Spending {
             "insights-column-spent"
         };
         let link = payments_link(&period.payments_url(unit), locale.money(spent.abs(), unit));
-        let mut figures = vec![Figure::new(label, link).hint(period.so_far_text(&locale).render())];
+        let mut figures =
+            vec![Figure::new(label, link).hint(period.so_far_text(&locale).to_html())];
 
         if let Some(earned) = sum_in(&self.income[side], unit) {
             let url = period.payments_url(unit).with_param("category", INCOME);
@@ -296,7 +297,7 @@ impl Spending {
         Some((amounts.iter().sum::<Decimal>() / Decimal::from(amounts.len())).round_dp(2))
     }
 
-    fn render_tables(&self, context: &PageContext, unit: &str) -> Markup {
+    fn render_tables(&self, context: &PageContext, unit: &str) -> Html {
         let categories = group_pair(&self.categories, unit);
         let mut by_category =
             Card::new("insights-by-category").part(self.build_group_table(&categories, unit));
@@ -312,11 +313,11 @@ impl Spending {
         )
     }
 
-    fn render_chart(&self, unit: &str) -> Markup {
+    fn render_chart(&self, unit: &str) -> Html {
         let spent = self.spent_by_month(unit);
         let firsts = twelve_months(self.view.last, &spent).collect_vec();
         if firsts.len() < 2 {
-            return Markup::default();
+            return Html::default();
         }
 
         let chart = Chart {
@@ -353,11 +354,11 @@ impl Spending {
             let url_of = |period: Period| period.payments_url(unit).with_param("category", group);
             let render_cell = |period: Period, amount: Option<Decimal>| match amount {
                 Some(amount) => payments_link(&url_of(period), locale().money(amount, unit)),
-                None => "–".render(),
+                None => "–".to_html(),
             };
 
             let url = url_of(if amount.is_some() { chosen } else { beside });
-            let name = link_to(url, group_name(&locale(), group).render());
+            let name = link_to(url, group_name(&locale(), group).to_html());
             TableLine::new(with_share(&name, amount.unwrap_or_default(), largest))
                 .cell(render_cell(beside, *amount_beside))
                 .number(render_cell(chosen, *amount))
@@ -433,7 +434,7 @@ fn column_title(period: Period) -> String {
 }
 
 /// Renders the line about payments that are dated in the future, and so in no sum yet.
-fn render_future(series: &Series<'_>) -> Markup {
+fn render_future(series: &Series<'_>) -> Html {
     let url = Period::default()
         .payments_url(series.unit)
         .with_param("category", FUTURE);
@@ -491,7 +492,7 @@ fn named<'s>(sums: &'s [SumJson], unit: &'s str) -> Vec<&'s SumJson> {
 }
 
 /// Renders a name above a stroke whose length shows its part of the largest amount.
-fn with_share(name: &Markup, amount: Decimal, most: Decimal) -> Markup {
+fn with_share(name: &Html, amount: Decimal, most: Decimal) -> Html {
     html! {
         (name)
         @if amount > Decimal::ZERO && most > Decimal::ZERO {

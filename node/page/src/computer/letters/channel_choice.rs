@@ -9,7 +9,7 @@ use allod_messages::{
     letters::law,
     rights::{path, subject},
 };
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{
     contract_notices,
@@ -164,7 +164,7 @@ async fn render_open_requests(
     context: &PageContext,
     company: &Who,
     chosen: &FormData,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let requests: Vec<RequestJson> = context
         .list_all(ListRights::new().direction(RequestDirection::Out))
         .await?;
@@ -188,7 +188,7 @@ fn render_letter_fields(
     company: &Who,
     suggested: &SuggestionsJson,
     card: &[FieldJson],
-) -> Markup {
+) -> Html {
     let own = |name| own_detail(card, name);
     let law = chosen.value_or(
         "law",

@@ -17,7 +17,7 @@ use allod_messages::{
 use allod_text::address::{Address, Line};
 use clap::ValueEnum;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::draft::{
     addresses, find_company, is_for, new_letter, render_language_field, render_name_field,
@@ -121,7 +121,7 @@ struct Cancellation<'c> {
 impl Cancellation<'_> {
     /// Names the contract that is being cancelled. It is chosen by its price, which two of them may
     /// share.
-    fn render_contract(&self) -> Markup {
+    fn render_contract(&self) -> Html {
         let fitting = self.running.iter().filter(|contract| {
             self.running.len() == 1 || contract.paid_price() == self.chosen.value("price")
         });
@@ -162,7 +162,7 @@ impl Cancellation<'_> {
                 @else { (hidden(chosen, &["price"])) }
                 @if own_detail(&self.card, "country").is_empty() { (Field::country("page-register-country")) }
                 (decision(
-                    Markup::default(),
+                    Html::default(),
                     secondary_button_to("/contracts", "page-not-now"),
                     html! { button name="do" value="ask" { (say("page-go-on")) } },
                 ))
@@ -170,7 +170,7 @@ impl Cancellation<'_> {
         })
     }
 
-    fn render_contract_choice(&self) -> Markup {
+    fn render_contract_choice(&self) -> Html {
         let choices = html! {
             @for (index, contract) in self.running.iter().enumerate() {
                 (Choice::radio("price", &format!("price{index}"), contract.paid_price())
@@ -242,7 +242,7 @@ impl Cancellation<'_> {
         let list = facts(html! {
             (fact("contracts-one", say(kind_name(notice.kind))))
             @if let Some(day) = &end {
-                (fact("letter-column-likely-end", with_hint(day.render(), "letter-if-today")))
+                (fact("letter-column-likely-end", with_hint(day.to_html(), "letter-if-today")))
             }
         });
 
@@ -299,7 +299,7 @@ impl Cancellation<'_> {
     }
 
     /// Renders the form that sends the notice to `peer`, or that writes its letter.
-    fn render_notice_form(&self, notice: &ContractNotice, peer: Option<&PeerJson>) -> Markup {
+    fn render_notice_form(&self, notice: &ContractNotice, peer: Option<&PeerJson>) -> Html {
         let Self {
             context, chosen, ..
         } = self;
@@ -321,16 +321,16 @@ impl Cancellation<'_> {
                     (decision(say_about("letter-direct-notice", &peer.peer), no, send))
                 } @else {
                     (render_recipient(context, chosen, &self.known.company, &self.suggested, &self.card, is_paper))
-                    (decision(Markup::default(), no, main_button("letter-show")))
+                    (decision(Html::default(), no, main_button("letter-show")))
                 }
             }
         }
     }
 
     /// Asks for the contract's number, or for the address of a rented home.
-    fn render_number_field(&self, kind: ContractKind) -> Markup {
-        let field = |label: Markup, suggestion: &str| {
-            Field::text("number", label, self.chosen.value_or("number", suggestion)).render()
+    fn render_number_field(&self, kind: ContractKind) -> Html {
+        let field = |label: Html, suggestion: &str| {
+            Field::text("number", label, self.chosen.value_or("number", suggestion)).to_html()
         };
 
         if kind.is_tenancy() {
@@ -349,15 +349,15 @@ impl Cancellation<'_> {
     }
 }
 
-fn render_customer_number(chosen: &FormData, company: &Who, suggested: &SuggestionsJson) -> Markup {
+fn render_customer_number(chosen: &FormData, company: &Who, suggested: &SuggestionsJson) -> Html {
     let noted = company.number.as_text();
     let number = Prefilled::new(chosen, "number", noted, suggested.number.as_ref());
-    Field::text("number", number.label("letter-number"), number.value).render()
+    Field::text("number", number.label("letter-number"), number.value).to_html()
 }
 
 /// Lets the user correct what the company is to them, since a letter to a supplier of energy ends
 /// the supply. Without a role in the form, the payments decide.
-fn render_role_field(chosen: &FormData) -> Markup {
+fn render_role_field(chosen: &FormData) -> Html {
     const ROLES: [MoveRole; 8] = [
         MoveRole::Bank,
         MoveRole::Employer,
@@ -371,7 +371,7 @@ fn render_role_field(chosen: &FormData) -> Markup {
 
     let options = ROLES.map(|role| {
         let [group, _] = moving::role_texts(role, lang());
-        (role.word(), group.render())
+        (role.word(), group.to_html())
     });
     let select = Select::new("role", "moving-role").options(options);
     html! { @if let Some(role) = chosen.non_empty("role") { (select.selected(role)) } }
@@ -408,7 +408,7 @@ fn render_recipient(
     suggested: &SuggestionsJson,
     card: &[FieldJson],
     is_paper: bool,
-) -> Markup {
+) -> Html {
     // A confirmed recipient gets no second address from a bill, unless the letter must be on paper.
     let mut suggested = suggested.clone();
     if company.is_confirmed() || is_paper {

@@ -5,7 +5,7 @@ use allod_api::{
     ShowRight, StepKind, SuggestionsJson, Text, Who, WriteLetter,
 };
 use allod_client::ClientError;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     computer::suggestions::Prefilled,
@@ -31,7 +31,7 @@ pub fn addresses<'a>(
 }
 
 /// Asks for the user's name, unless it is known.
-pub fn render_name_field(chosen: &FormData, card: &[FieldJson]) -> Markup {
+pub fn render_name_field(chosen: &FormData, card: &[FieldJson]) -> Html {
     html! {
         @if own_detail(card, "name").is_empty() {
             (Field { autocomplete: "name", ..Field::text("name", "letter-your-name", chosen.value("name")) })
@@ -43,7 +43,7 @@ fn chosen_lang(sent: &FormData) -> &str {
     sent.value_or("lang", lang().as_str())
 }
 
-pub fn render_language_field(chosen: &FormData) -> Markup {
+pub fn render_language_field(chosen: &FormData) -> Html {
     let select = html! {
         select #lang name="lang" {
             @for (tag, name) in [("en", "English"), ("fr", "Français")] {
@@ -55,7 +55,7 @@ pub fn render_language_field(chosen: &FormData) -> Markup {
 }
 
 /// Offers to put the user's postal address on the letter.
-pub fn render_return_address(chosen: &FormData, card: &[FieldJson]) -> Markup {
+pub fn render_return_address(chosen: &FormData, card: &[FieldJson]) -> Html {
     let is_wanted = chosen.has("return");
     html! {
         @if card.iter().any(|field| field.path == "contact/me/street") {

@@ -10,7 +10,7 @@ use allod_messages::{
     rights::path,
 };
 use axum::response::Response;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{letter_path, load_letter, mail, path_below, render_back_link, step_of};
 use crate::{
@@ -95,7 +95,7 @@ pub fn stored_letter_screen(context: &PageContext, view: &LetterJson, place: usi
 
 /// The card that sends a stored letter through the mail account, or asks how the user will send it.
 fn sending_card(context: &PageContext, view: &LetterJson, step: &LetterStep) -> Card {
-    let by_hand = |button: Markup| {
+    let by_hand = |button: Html| {
         html! { form.part action=(path_below(view, "sent")) { (render_ways(view, step)) (button) } }
     };
 
@@ -229,12 +229,12 @@ fn enclosures_card(view: &LetterJson, place: usize) -> Card {
 }
 
 /// Says which characters of a letter its PDF can't show, if there are any.
-pub fn render_font_note(letter: &Letter) -> Markup {
+pub fn render_font_note(letter: &Letter) -> Html {
     let missing = letter_file::unprintable_characters(letter);
     html! { @if !missing.is_empty() { (footnote(msg!("letter-font-lacks", letters = missing))) } }
 }
 
-fn render_law_fold(view: &LetterJson, step: &LetterStep) -> Markup {
+fn render_law_fold(view: &LetterJson, step: &LetterStep) -> Html {
     let content = html! {
         @if let (StepKind::Request, Some(notice)) = (step.what, &view.proceeding.notice) {
             p.small { (contracts::rule_note(notice, lang())) }
@@ -254,7 +254,7 @@ fn cautions_card(view: &LetterJson, step: &LetterStep) -> Card {
 }
 
 /// Renders a choice for each known way to send the letter.
-fn render_ways(view: &LetterJson, step: &LetterStep) -> Markup {
+fn render_ways(view: &LetterJson, step: &LetterStep) -> Html {
     let email = step.letter.as_ref().map_or("", |letter| &letter.email);
     let mut ways = vec![
         (Medium::Email, email),
@@ -280,7 +280,7 @@ fn render_ways(view: &LetterJson, step: &LetterStep) -> Markup {
                 @let [name, _] = way_message_ids(by, paper.is_some());
                 (Choice::radio("by", by.word(), by.word())
                     .checked(index == 0)
-                    .label(say_text(msg!(name, to = to.replace('\n', ", "))).render()))
+                    .label(say_text(msg!(name, to = to.replace('\n', ", "))).to_html()))
             }
         }
     }
@@ -301,7 +301,7 @@ const fn way_message_ids(by: Medium, is_paper: bool) -> [&'static str; 2] {
 }
 
 /// Renders a text to select, which the script gives a button that copies it.
-fn render_copyable(id: &str, label: &'static str, text: &str, lang: &str) -> Markup {
+fn render_copyable(id: &str, label: &'static str, text: &str, lang: &str) -> Html {
     let line_count = if text.contains('\n') { 8 } else { 2 };
     let area = html! { textarea id=(id) readonly rows=(line_count) lang=(lang) { (text) } };
     html! {
@@ -312,7 +312,7 @@ fn render_copyable(id: &str, label: &'static str, text: &str, lang: &str) -> Mar
 }
 
 /// Renders the link that opens the letter in the mail program, and its texts for webmail.
-pub fn render_email_options(letter: &Letter, has_enclosures: bool) -> Markup {
+pub fn render_email_options(letter: &Letter, has_enclosures: bool) -> Html {
     html! {
         (secondary_action_row_to(letter_format::mailto(letter), "letter-open-mail"))
         @if has_enclosures { (footnote("letter-open-mail-enclosed")) }
@@ -324,7 +324,7 @@ pub fn render_email_options(letter: &Letter, has_enclosures: bool) -> Markup {
     }
 }
 
-fn render_downloads(view: &LetterJson, place: usize) -> Markup {
+fn render_downloads(view: &LetterJson, place: usize) -> Html {
     let is_paper = standing::paper_ways(&view.proceeding, place).is_some();
     html! {
         div.actions {
@@ -373,7 +373,7 @@ pub async fn show_sending(context: PageContext, id: String, sent: FormData) -> P
             }
         }
         (decision(
-            Markup::default(),
+            Html::default(),
             secondary_button_to("/requests", "page-not-now"),
             html! { button name="what" value="sent" { (say("letter-i-sent")) } },
         ))
@@ -388,7 +388,7 @@ pub async fn show_sending(context: PageContext, id: String, sent: FormData) -> P
 }
 
 /// Renders the letter in the form that the user needs in order to send it this way.
-fn render_handover(view: &LetterJson, place: usize, by: Medium) -> Markup {
+fn render_handover(view: &LetterJson, place: usize, by: Medium) -> Html {
     let proceeding = &view.proceeding;
     let step = &proceeding.steps[place];
     let letter = step.letter.clone().unwrap_or_default();

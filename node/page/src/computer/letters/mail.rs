@@ -7,7 +7,7 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_messages::{letters::wording, rights::path};
 use allod_text::untrusted::plain_lines;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{path_below, render_file_link};
 use crate::framework::{Choice, FormData, PageContext, PageResult, bdi, parts::*, redirect};
@@ -49,7 +49,7 @@ pub async fn set_aside(context: PageContext, id: String, sent: FormData) -> Page
 }
 
 /// Says where an email goes, and asks from which mail account if there are several.
-pub fn render_route(mail_accounts: &[String], to: &str) -> Markup {
+pub fn render_route(mail_accounts: &[String], to: &str) -> Html {
     html! {
         @if let [from] = mail_accounts {
             (hidden_field("from", from))
@@ -57,7 +57,7 @@ pub fn render_route(mail_accounts: &[String], to: &str) -> Markup {
         } @else {
             (choice_group(msg!("letter-mail-which", to = bdi(to)), html! {
                 @for (index, from) in mail_accounts.iter().enumerate() {
-                    (Choice::radio("from", &format!("from{index}"), from).checked(index == 0).label(from.render()))
+                    (Choice::radio("from", &format!("from{index}"), from).checked(index == 0).label(from.to_html()))
                 }
             }))
         }
@@ -65,11 +65,7 @@ pub fn render_route(mail_accounts: &[String], to: &str) -> Markup {
 }
 
 /// Renders the form that sends the letter through the mail account.
-pub fn render_send_form(
-    context: &PageContext,
-    view: &LetterJson,
-    outgoing: &OutgoingMail,
-) -> Markup {
+pub fn render_send_form(context: &PageContext, view: &LetterJson, outgoing: &OutgoingMail) -> Html {
     let proceeding = &view.proceeding;
     let is_in_doubt = proceeding.is_in_doubt();
     let (line, button) = if is_in_doubt {
@@ -78,9 +74,9 @@ pub fn render_send_form(
             main_button("letter-mail-do-again"),
         )
     } else if proceeding.outcome_at(&outgoing.to) == Some(MailingOutcome::Bounced) {
-        (Markup::default(), secondary_button("letter-mail-do-again"))
+        (Html::default(), secondary_button("letter-mail-do-again"))
     } else {
-        (Markup::default(), main_button("label-send"))
+        (Html::default(), main_button("label-send"))
     };
 
     let content = html! {
@@ -107,7 +103,7 @@ pub fn mishap_notice(context: &PageContext, view: &LetterJson) -> Option<Notice>
             (hidden_field("on", String::from(proceeding.failed_mailing()?.day())))
             button.quiet { (say("letter-mail-it-left")) }
         };
-        let notice = Notice::warning(wording::mishap_note(view, lang())?.render());
+        let notice = Notice::warning(wording::mishap_note(view, lang())?.to_html());
         return Some(notice.action(context.post_form(path_below(view, "step"), fields)));
     }
 
@@ -117,7 +113,7 @@ pub fn mishap_notice(context: &PageContext, view: &LetterJson) -> Option<Notice>
         }
         _ => wording::mishap_note(view, lang())?,
     };
-    Some(Notice::warning(text.render()).link(correction_path(view), "label-correct-the-address"))
+    Some(Notice::warning(text.to_html()).link(correction_path(view), "label-correct-the-address"))
 }
 
 /// A card with the emails about a request. Those that the company surely wrote come first, and the
@@ -157,7 +153,7 @@ pub fn sender_row(view: &LetterJson, reply: &LetterReply) -> Row {
     // For a verified sender, the tag takes the place of the first note.
     let notes = wording::reply_notes(view, lang(), reply);
     for note in notes.iter().skip(usize::from(is_verified)) {
-        row = row.line(note.render());
+        row = row.line(note.to_html());
     }
     row
 }
@@ -165,16 +161,16 @@ pub fn sender_row(view: &LetterJson, reply: &LetterReply) -> Row {
 fn own_reply_row(view: &LetterJson, own: &OwnReply) -> Row {
     let text = render_quotation(&own.subject, &own.text, &own.files, &own.kept);
     Row::new(bdi(&wording::own_reply_title(view, lang(), own)))
-        .line(locale().date_text(own.mailing.day().0).render())
+        .line(locale().date_text(own.mailing.day().0).to_html())
         .below(fold("letter-reply-read", text))
 }
 
 /// Renders a reply's subject, text and attachments.
-pub fn render_text(reply: &LetterReply) -> Markup {
+pub fn render_text(reply: &LetterReply) -> Html {
     render_quotation(&reply.subject, &reply.text, &reply.files, &reply.kept)
 }
 
-fn render_quotation(subject: &str, text: &str, names: &[String], records: &[String]) -> Markup {
+fn render_quotation(subject: &str, text: &str, names: &[String], records: &[String]) -> Html {
     html! {
         blockquote.mail { b { (bdi(subject)) } "\n\n" bdi { (plain_lines(text)) } }
         @for (name, record) in names.iter().zip(records) {
@@ -200,7 +196,7 @@ pub fn can_write_unprompted(view: &LetterJson) -> bool {
     can_reply(view) && !view.proceeding.replies.iter().any(is_from_company)
 }
 
-fn render_actions(context: &PageContext, view: &LetterJson, reply: &LetterReply) -> Markup {
+fn render_actions(context: &PageContext, view: &LetterJson, reply: &LetterReply) -> Html {
     let buttons = html! {
         @if can_reply(view) { (secondary_button_to(reply_path(view, &reply.reply), "label-reply")) }
         @if view.proceeding.can_file(reply) && !reply.aside {

@@ -16,7 +16,7 @@ use allod_messages::{
 };
 use allod_text::time_text::now;
 use itertools::Itertools;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     framework::{
@@ -85,7 +85,7 @@ fn drafts_news(unsent: &[&RequestJson]) -> NewsItem {
 }
 
 /// Begins an item with the company's name. Its line is the request's topic and then `event`.
-fn request_item(rank: Rank, request: &RequestJson, link: String, event: Markup) -> NewsItem {
+fn request_item(rank: Rank, request: &RequestJson, link: String, event: Html) -> NewsItem {
     let line = html! { (say(topic(request))) " · " (event) };
     NewsItem::new(rank, bdi(&request.who), link, line)
         .icon(Icon::Mail)
@@ -124,7 +124,7 @@ fn reply_news(request: &RequestJson) -> Option<NewsItem> {
 
     let link = format!("{}#replies", path(&request.request));
     let event = msg!(event, day = locale().date_text(reply.day().0));
-    let mut item = request_item(rank, request, link.clone(), event.render())
+    let mut item = request_item(rank, request, link.clone(), event.to_html())
         .action(link, "threads-read")
         .cause(&reply.reply);
     if !reply.sure {
@@ -152,7 +152,7 @@ fn lost_reply_news(request: &RequestJson) -> Option<NewsItem> {
         Rank::Overdue,
         request,
         path(&request.request),
-        event.render(),
+        event.to_html(),
     );
     Some(item.cause(event))
 }
@@ -185,7 +185,7 @@ fn next_step_news(request: &RequestJson, has_new_email: bool) -> Option<NewsItem
         describe_next_step(request, next, rank)
     };
 
-    let mut item = request_item(rank, request, link.clone(), event.render()).cause(&next.what);
+    let mut item = request_item(rank, request, link.clone(), event.to_html()).cause(&next.what);
     if matches!(rank, Rank::Due | Rank::Ends) {
         // A day that a company has missed is no deadline of the user's.
         item = item.deadline(deadline(request));

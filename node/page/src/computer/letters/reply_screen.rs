@@ -11,7 +11,7 @@ use allod_client::{Body, ClientError};
 use allod_filing::{letter_file, letters};
 use allod_messages::{letter_format, rights::path};
 use axum::extract::{Multipart, Path};
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     letter_screens::{render_email_options, render_font_note},
@@ -198,7 +198,7 @@ fn show_form(
     let company = name_link(company_of(view), &view.proceeding.who);
     let button = html! { button name="do" value="preview" { (say("letter-own-preview")) } };
     let buttons = decision(
-        Markup::default(),
+        Html::default(),
         secondary_button_to(home, "page-not-now"),
         button,
     );
@@ -248,7 +248,7 @@ fn show_preview(
             @if let Some(stranger) = stranger {
                 (Notice::new(Icon::Mail, msg!("letter-own-not-to", from = bdi(&stranger.from))))
             }
-            (sides(main, sending.render()))
+            (sides(main, sending.to_html()))
         })
 }
 
@@ -257,8 +257,8 @@ fn render_form(
     view: &LetterJson,
     draft: &ReplyDraft,
     shown: &ReplyPreviewJson,
-    buttons: Markup,
-) -> Markup {
+    buttons: Html,
+) -> Html {
     let action = context.form_action(path_below(view, "reply/preview"));
     let megabytes = ATTACHMENTS_MAX_BYTES / 1_000_000;
     html! {
@@ -292,7 +292,7 @@ fn render_sending_form(
     view: &LetterJson,
     draft: &ReplyDraft,
     shown: &ReplyPreviewJson,
-) -> Markup {
+) -> Html {
     let to = &shown.letter.email;
     let by_hand = html! {
         @if !to.is_empty() { (render_email_options(&shown.letter, !shown.files.is_empty())) }

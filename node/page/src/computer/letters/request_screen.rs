@@ -10,7 +10,7 @@ use allod_messages::{
     rights::path,
 };
 use axum::response::Response;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use super::{
     letter_path, letter_screens, mail, path_below, render_back_link, render_file_field,
@@ -29,7 +29,7 @@ use crate::{
 };
 
 /// Renders the buttons for a reminder and a complaint about a request that went over Allod.
-pub fn render_follow_ups(id: &str) -> Markup {
+pub fn render_follow_ups(id: &str) -> Html {
     html! {
         (button_to(path(id) + "/write?what=reminder", "letter-do-remind"))
         (secondary_button_to(path(id) + "/write?what=complaint", "letter-do-complain"))
@@ -55,7 +55,7 @@ pub fn request_screen(context: &PageContext, view: &LetterJson) -> Response {
             (header(view))
             (render_notice(context, view))
             (figures(key_dates(view)))
-            (sides(main, facts_card(context, view).render()))
+            (sides(main, facts_card(context, view).to_html()))
         })
 }
 
@@ -121,7 +121,7 @@ fn add_rare_actions(mut menu: Menu, view: &LetterJson) -> Menu {
 }
 
 /// Renders the warning about a letter or a reply that did not arrive, if there is one.
-fn render_notice(context: &PageContext, view: &LetterJson) -> Markup {
+fn render_notice(context: &PageContext, view: &LetterJson) -> Html {
     let lost_reply = || {
         let own = view.proceeding.lost_reply()?;
         let notice = Notice::warning(bdi(&wording::own_reply_title(view, lang(), own)));
@@ -207,8 +207,8 @@ fn render_step_fold(
     view: &LetterJson,
     summary: &'static str,
     what: StepKind,
-    fields: Markup,
-) -> Markup {
+    fields: Html,
+) -> Html {
     let button = if what == StepKind::Withdrawn {
         "letter-close"
     } else {
@@ -219,7 +219,7 @@ fn render_step_fold(
 }
 
 /// Renders the form that stops or resumes the clock, where the law has such a pause.
-fn render_clock_fold(context: &PageContext, view: &LetterJson) -> Markup {
+fn render_clock_fold(context: &PageContext, view: &LetterJson) -> Html {
     let can_pause =
         view.standing.next == NextStep::Remind && standing::deadlines(&view.proceeding).pauses;
     let (summary, what) = if view.standing.state == RequestState::Paused {
@@ -227,7 +227,7 @@ fn render_clock_fold(context: &PageContext, view: &LetterJson) -> Markup {
     } else if can_pause {
         ("letter-if-paused", StepKind::Paused)
     } else {
-        return Markup::default();
+        return Html::default();
     };
 
     // The form for an answer has the field with the id `on`.
@@ -240,7 +240,7 @@ fn render_clock_fold(context: &PageContext, view: &LetterJson) -> Markup {
 }
 
 /// Renders the forms that correct a contract's last day and that close the request.
-fn render_closing_folds(context: &PageContext, view: &LetterJson) -> Markup {
+fn render_closing_folds(context: &PageContext, view: &LetterJson) -> Html {
     let close = |summary, hint| {
         let hint = footnote(say_about(hint, &view.proceeding.who));
         render_step_fold(context, view, summary, StepKind::Withdrawn, hint)
@@ -250,7 +250,7 @@ fn render_closing_folds(context: &PageContext, view: &LetterJson) -> Markup {
         @if is_ending_contract(view) {
             @let last_day = standing::last_day(&view.proceeding, view.standing.today);
             @let value = last_day.map(String::from).unwrap_or_default();
-            @let field = Field::date("ends", "letter-column-end", &value).render();
+            @let field = Field::date("ends", "letter-column-end", &value).to_html();
             (render_step_fold(context, view, "letter-ends-correct", StepKind::Checked, field))
             (close("letter-goes-on", "letter-goes-on-hint"))
         } @else if view.standing.next != NextStep::Nothing {
@@ -262,7 +262,7 @@ fn render_closing_folds(context: &PageContext, view: &LetterJson) -> Markup {
 fn history_card(view: &LetterJson) -> Card {
     let events = wording::history(view, lang()).into_iter();
     let events = events.map(|(day, event, step_index)| {
-        let row = Row::plain(event.render()).end(html! { span.hint { (day_text(day)) } });
+        let row = Row::plain(event.to_html()).end(html! { span.hint { (day_text(day)) } });
         match step_index {
             Some(index) => add_step_details(row, view, index),
             None => row,
@@ -314,7 +314,7 @@ fn questions_card(context: &PageContext, view: &LetterJson) -> Card {
             @for (index, question) in questions.iter().enumerate() {
                 (Choice::checkbox("covers", &format!("q{index}"), question)
                     .checked(!missing.contains(question))
-                    .label(question_text(lang(), question).render()))
+                    .label(question_text(lang(), question).to_html()))
             }
         }
     };
@@ -337,7 +337,7 @@ fn questions_card(context: &PageContext, view: &LetterJson) -> Card {
 }
 
 fn question_row(view: &LetterJson, question: &str) -> Row {
-    let mut row = Row::plain(question_text(lang(), question).render());
+    let mut row = Row::plain(question_text(lang(), question).to_html());
 
     let steps = view.proceeding.steps.iter();
     let held = Vec::from_iter(
@@ -363,7 +363,7 @@ fn question_row(view: &LetterJson, question: &str) -> Row {
 }
 
 /// Renders the form that files an answer. It is unfolded while an email may be one.
-fn render_answer_fold(context: &PageContext, view: &LetterJson) -> Markup {
+fn render_answer_fold(context: &PageContext, view: &LetterJson) -> Html {
     let proceeding = &view.proceeding;
     let has_open_email = proceeding
         .replies
@@ -398,7 +398,7 @@ fn render_answer_fold(context: &PageContext, view: &LetterJson) -> Markup {
 }
 
 /// Asks which email is the answer, or for the files and the day of one that came another way.
-fn render_answer_source(view: &LetterJson) -> Markup {
+fn render_answer_source(view: &LetterJson) -> Html {
     let proceeding = &view.proceeding;
     let mut emails = proceeding.replies_by_arrival();
     emails.retain(|email| proceeding.can_file(email));

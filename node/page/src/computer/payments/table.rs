@@ -3,7 +3,7 @@
 use allod_api::{PaymentJson, PaymentsTotalJson};
 use allod_messages::insights::figures::{count_text, group_name};
 use jiff::civil::Date;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 
 use crate::{
     computer::{
@@ -17,9 +17,9 @@ use crate::{
 pub const ROWS: usize = LINES_PER_PAGE / 2;
 
 /// Renders payments, and below them the totals of all pages.
-pub fn render_table(payments: &[PaymentJson], totals: &[PaymentsTotalJson]) -> Markup {
+pub fn render_table(payments: &[PaymentJson], totals: &[PaymentsTotalJson]) -> Html {
     let build_total = |total: &PaymentsTotalJson| {
-        let line = TableLine::new("page-total").line(count_text(&locale(), total).render());
+        let line = TableLine::new("page-total").line(count_text(&locale(), total).to_html());
         line.cell("")
             .cell("")
             .number(money(&total.amount, &total.currency))
@@ -31,7 +31,7 @@ pub fn render_table(payments: &[PaymentJson], totals: &[PaymentsTotalJson]) -> M
         .number_column("documents-label-amount")
         .lines(payments.iter().map(build_line))
         .totals(totals.iter().map(build_total))
-        .render()
+        .to_html()
 }
 
 fn build_line(payment: &PaymentJson) -> TableLine {
@@ -41,7 +41,7 @@ fn build_line(payment: &PaymentJson) -> TableLine {
     };
     let name = match &payment.payee {
         Some(payee) => payee_link(payee),
-        None if payment.category == "cash" => category.render(),
+        None if payment.category == "cash" => category.to_html(),
         None => say("payments-no-payee"),
     };
     let day = html! {

@@ -14,7 +14,7 @@ use allod_protocol::model::{
     relay::{Category, ComputedAnswer},
     value::Type,
 };
-use maud::{Markup, Render, html};
+use maud::{Html, Output, ToHtml, html};
 
 use super::draft::{Rest, bound_name, bounded};
 use crate::{
@@ -85,8 +85,8 @@ pub struct OfferForm<'f> {
     pub is_quote: bool,
 }
 
-impl Render for OfferForm<'_> {
-    fn render(&self) -> Markup {
+impl ToHtml for OfferForm<'_> {
+    fn append_html_to(&self, output: &mut Output) {
         let form = &self.filled;
         let options = Card::untitled()
             .part(self.render_fold(
@@ -96,7 +96,7 @@ impl Render for OfferForm<'_> {
             ))
             .part(self.render_fold("offers-form-requires", is_criterion, self.render_criteria()));
 
-        html! {
+        output.push(html! {
             @if !self.rest.is_empty() { (Notice::new(Icon::Upload, "offers-form-rest")) }
             div.fields {
                 (form.field(Input::Name, "name", "offers-column-name"))
@@ -106,12 +106,12 @@ impl Render for OfferForm<'_> {
             (self.render_price())
             (self.render_asked_details())
             (options)
-        }
+        });
     }
 }
 
 impl OfferForm<'_> {
-    fn render_price(&self) -> Markup {
+    fn render_price(&self) -> Html {
         let form = &self.filled;
         let has_energy_prices = self.category == Category::Energy && self.rest.energy.is_none();
         let off_peak = html! {
@@ -147,10 +147,10 @@ impl OfferForm<'_> {
         }
     }
 
-    fn render_asked_details(&self) -> Markup {
+    fn render_asked_details(&self) -> Html {
         let is_ticked = |name: &str| self.filled.typed.values("asks").contains(&name);
         let checkbox = |(name, selectors): &(String, Vec<String>)| {
-            let label = labels(&locale(), selectors).concat().render();
+            let label = labels(&locale(), selectors).concat().to_html();
             Choice::checkbox("asks", &format!("asks-{name}"), name)
                 .checked(is_ticked(name))
                 .label(label)
@@ -186,7 +186,7 @@ impl OfferForm<'_> {
         label: impl Phrase,
         usual: &[&str],
         text: fn(&str) -> String,
-    ) -> Markup {
+    ) -> Html {
         let own = self
             .filled
             .typed
@@ -197,7 +197,7 @@ impl OfferForm<'_> {
             .select(name, label, values.map(|value| (value, text(value))))
     }
 
-    fn render_facts(&self) -> Markup {
+    fn render_facts(&self) -> Html {
         let answers = [
             ("", "offers-not-stated"),
             ("true", "page-yes"),
@@ -208,7 +208,7 @@ impl OfferForm<'_> {
             div.fields {
                 @for kind in for_category(self.category) {
                     @let name = format!("facts-{}", kind.name);
-                    @let label = kind.label(lang()).render();
+                    @let label = kind.label(lang()).to_html();
                     @match kind.of {
                         Type::Boolean => (self.filled.select(&name, label, answers.clone())),
                         Type::Text => (self.filled.text(&name, label)),
@@ -219,7 +219,7 @@ impl OfferForm<'_> {
         }
     }
 
-    fn render_criteria(&self) -> Markup {
+    fn render_criteria(&self) -> Html {
         let form = &self.filled;
         html! {
             (footnote("offers-form-requires-how"))
@@ -227,7 +227,7 @@ impl OfferForm<'_> {
             @for answer in bounded(self.category) {
                 @let unit = unit_id(*answer).map(say).unwrap_or_default();
                 fieldset {
-                    (legend(with_hint(answers::label(lang(), *answer).render(), unit)))
+                    (legend(with_hint(answers::label(lang(), *answer).to_html(), unit)))
                     div.inline {
                         (form.number(&bound_name(*answer, "min"), "offers-form-min"))
                         (form.number(&bound_name(*answer, "max"), "offers-form-max"))
@@ -239,7 +239,7 @@ impl OfferForm<'_> {
 
     /// A part that most offers do without. It is open if one of its controls holds something, or is
     /// wrong.
-    fn render_fold(&self, title: &'static str, is_its: fn(&str) -> bool, fields: Markup) -> Markup {
+    fn render_fold(&self, title: &'static str, is_its: fn(&str) -> bool, fields: Html) -> Html {
         let has_value = self
             .filled
             .typed

@@ -6,7 +6,7 @@ use allod_api::{ListOwnOffers, OwnChoiceJson, OwnOfferJson, SellingJson, ShowSel
 use allod_client::ClientError;
 use allod_messages::customers::name;
 use allod_text::time_text::now;
-use maud::{Markup, Render};
+use maud::{Html, ToHtml};
 
 use super::{QUOTE_REQUESTS_PATH, offer_path};
 use crate::framework::{NewsContext, NewsItem, Rank, bdi, customer_path, parts::*};
@@ -37,7 +37,7 @@ fn unanswered_item(selling: &SellingJson) -> Option<NewsItem> {
         Rank::Waits,
         "offers-place-quote-requests",
         &path,
-        line.render(),
+        line.to_html(),
     )
     .icon(Icon::Offer)
     .action(&path, "label-reply")
@@ -55,10 +55,10 @@ fn choice_items(offer: &OwnOfferJson) -> Vec<NewsItem> {
             .iter()
             .filter(|choice| now().since(choice.at.0) < RECENT),
     );
-    let item = |name: Markup, line: Markup, newest: &OwnChoiceJson| {
+    let item = |name: Html, line: Html, newest: &OwnChoiceJson| {
         NewsItem::new(Rank::Waits, name, offer_path(&offer.offer), line)
             .icon(Icon::Offer)
-            .tag(Tone::Plain, locale().day(&newest.at).render())
+            .tag(Tone::Plain, locale().day(&newest.at).to_html())
             .cause(&newest.who.person)
             .notification("offers-notice-chosen", "offers-notice-chosen-how")
     };
@@ -77,7 +77,7 @@ fn choice_items(offer: &OwnOfferJson) -> Vec<NewsItem> {
 }
 
 /// What waits for the company, and a card with what does not: the quote requests of strangers.
-pub async fn today(reader: &NewsContext) -> Result<(Vec<NewsItem>, Option<Markup>), ClientError> {
+pub async fn today(reader: &NewsContext) -> Result<(Vec<NewsItem>, Option<Html>), ClientError> {
     let selling = reader.call(ShowSelling::new()).await?;
     let newest = reader
         .list_first_page(ListOwnOffers::new().limit(OFFERS_READ))
@@ -93,7 +93,7 @@ pub async fn today(reader: &NewsContext) -> Result<(Vec<NewsItem>, Option<Markup
     Ok((items, render_relay_card(selling.on_boards)))
 }
 
-fn render_relay_card(quote_request_count: usize) -> Option<Markup> {
+fn render_relay_card(quote_request_count: usize) -> Option<Html> {
     if quote_request_count == 0 {
         return None;
     }
@@ -102,6 +102,6 @@ fn render_relay_card(quote_request_count: usize) -> Option<Markup> {
         format!("{QUOTE_REQUESTS_PATH}?from=markets"),
         "offers-today-relays",
     );
-    let row = Row::new(link).tag(Tone::Plain, quote_request_count.render());
+    let row = Row::new(link).tag(Tone::Plain, quote_request_count.to_html());
     Some(card(rows([row])))
 }

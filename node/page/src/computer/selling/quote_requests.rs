@@ -7,10 +7,10 @@ use allod_api::{
     ReceivedQuoteRequestsJson, ShowReceivedQuoteRequest, Url,
 };
 use allod_client::ClientError;
-use allod_messages::{customers::name, selling};
+use allod_messages::{HtmlExt, customers::name, selling};
 use allod_protocol::{model::refusal::Code, model::relay::Category};
 use axum::response::Response;
-use maud::{Markup, Render, html};
+use maud::{Html, ToHtml, html};
 use serde_json::Value;
 use strum::IntoEnumIterator;
 
@@ -75,15 +75,15 @@ pub async fn show_list(context: PageContext, asked: FormData) -> PageResult {
 }
 
 /// Says why some quote requests may be missing from the list.
-fn render_gaps(page: &ReceivedQuoteRequestsJson) -> Markup {
+fn render_gaps(page: &ReceivedQuoteRequestsJson) -> Html {
     let text = html! {
         @for relay in &page.behind { (msg!("offers-behind", relay)) " " }
         @if page.cut { (say("offers-cut")) }
     };
-    html! { @if !text.0.is_empty() { (Notice::new(Icon::Clock, text)) } }
+    html! { @if !text.is_empty() { (Notice::new(Icon::Clock, text)) } }
 }
 
-fn render_filters(asked: &FormData) -> Markup {
+fn render_filters(asked: &FormData) -> Html {
     let select = |name: &'static str, label: &'static str| {
         Select::new(name, label)
             .option("", "offers-filter-any")
@@ -95,7 +95,7 @@ fn render_filters(asked: &FormData) -> Markup {
     ];
     let categories = Category::iter()
         .map(Category::as_str)
-        .map(|word| (word, selling::category(lang(), word).render()));
+        .map(|word| (word, selling::category(lang(), word).to_html()));
 
     html! {
         form.inline action=(QUOTE_REQUESTS_PATH) {
@@ -107,13 +107,9 @@ fn render_filters(asked: &FormData) -> Markup {
     }
 }
 
-fn render_quote_requests(quote_requests: &[ReceivedQuoteRequestJson]) -> Markup {
+fn render_quote_requests(quote_requests: &[ReceivedQuoteRequestJson]) -> Html {
     if quote_requests.is_empty() {
-        return empty_state(
-            Icon::Message,
-            "offers-quote-requests-none",
-            Markup::default(),
-        );
+        return empty_state(Icon::Message, "offers-quote-requests-none", Html::default());
     }
 
     Table::new("offers-place-quote-requests", "offers-column-quote-request")
@@ -122,7 +118,7 @@ fn render_quote_requests(quote_requests: &[ReceivedQuoteRequestJson]) -> Markup 
         .column("quote-requests-last-day")
         .state_column("page-status")
         .lines(quote_requests.iter().map(quote_request_line))
-        .render()
+        .to_html()
 }
 
 fn quote_request_line(quote_request: &ReceivedQuoteRequestJson) -> TableLine {
@@ -143,7 +139,7 @@ fn quote_request_line(quote_request: &ReceivedQuoteRequestJson) -> TableLine {
         .cell(state_tag(quote_request))
 }
 
-fn render_title(quote_request: &ReceivedQuoteRequestJson) -> Markup {
+fn render_title(quote_request: &ReceivedQuoteRequestJson) -> Html {
     say(msg!(
         "offers-quote-request-title",
         category = selling::category(lang(), &quote_request.category),
@@ -161,7 +157,7 @@ fn last_day(quote_request: &ReceivedQuoteRequestJson) -> String {
     )
 }
 
-fn state_tag(quote_request: &ReceivedQuoteRequestJson) -> Markup {
+fn state_tag(quote_request: &ReceivedQuoteRequestJson) -> Html {
     if quote_request.quotes.is_empty() {
         tag(Tone::Ask, "offers-quote-request-unanswered")
     } else {
@@ -251,7 +247,7 @@ fn details_card(quote_request: &ReceivedQuoteRequestJson) -> Card {
         (fact("quote-requests-last-day", last_day(quote_request)))
         @if let Some(says) = &quote_request.says { (fact("offers-column-says", quoted(says))) }
         @for (label, value) in selling::shared_answers(lang(), quote_request) {
-            (fact(label.render(), html! { (bdi(&value)) " " (tag(Tone::Doubt, "offers-quote-request-unproven")) }))
+            (fact(label.to_html(), html! { (bdi(&value)) " " (tag(Tone::Doubt, "offers-quote-request-unproven")) }))
         }
     });
     let terms = html! {
@@ -271,7 +267,7 @@ fn render_answer_form(
     context: &PageContext,
     quote_request: &ReceivedQuoteRequestJson,
     form: &OfferForm<'_>,
-) -> Markup {
+) -> Html {
     let answer = context.part_form(
         quote_request_path(&quote_request.quote_request),
         html! {
@@ -282,7 +278,10 @@ fn render_answer_form(
             (submit("offers-answer"))
         },
     );
-    Card::new("offers-write").id("answer").part(answer).render()
+    Card::new("offers-write")
+        .id("answer")
+        .part(answer)
+        .to_html()
 }
 
 /// The message that says who sees an answer to the quote request.
@@ -298,7 +297,7 @@ fn render_terms_choice(
     quote_request: &ReceivedQuoteRequestJson,
     id: &str,
     is_checked: bool,
-) -> Markup {
+) -> Html {
     html! {
         @if quote_request.accepts_terms == Some(false) {
             (Choice::checkbox("terms", id, "yes").checked(is_checked).label("offers-take-terms"))
@@ -311,9 +310,9 @@ fn render_reuse_form(
     context: &PageContext,
     quote_request: &ReceivedQuoteRequestJson,
     offers: &[&OwnOfferJson],
-) -> Markup {
+) -> Html {
     if offers.is_empty() {
-        return Markup::default();
+        return Html::default();
     }
 
     let form = context.part_form(quote_request_path(&quote_request.quote_request).literal_segment("reuse"), html! {
@@ -322,7 +321,7 @@ fn render_reuse_form(
             legend.unseen { (say("offers-column-offer")) }
             @for offer in offers {
                 (Choice::radio("offer", &offer.offer, &offer.offer).required(true)
-                    .label_with_title(bdi(&offer.name), selling::price(lang(), &offer.file).render()))
+                    .label_with_title(bdi(&offer.name), selling::price(lang(), &offer.file).to_html()))
             }
         }
         (render_terms_choice(quote_request, "reused-terms", false))
@@ -332,7 +331,7 @@ fn render_reuse_form(
     Card::new("offers-reuse-title")
         .id("reuse")
         .part(form)
-        .render()
+        .to_html()
 }
 
 pub async fn answer(context: PageContext, id: String, sent: FormData) -> PageResult {

@@ -6,7 +6,7 @@ use allod_core::{computer::blocking, failure::Failure};
 use allod_home::relocation::{self, Destination};
 use allod_protocol::operations::relocation::MoveKey;
 use axum::{extract::Multipart, response::Response};
-use maud::Markup;
+use maud::Html;
 use zeroize::Zeroizing;
 
 use super::{is_asking, start_node};
@@ -65,7 +65,7 @@ pub async fn move_in(mut context: PageContext, form: Multipart) -> Response {
 }
 
 /// Makes the home that the form names. Returns its passphrase, or the sentence that says why not.
-async fn make_home(context: &PageContext, form: &ArrivalForm) -> Result<Zeroizing<String>, Markup> {
+async fn make_home(context: &PageContext, form: &ArrivalForm) -> Result<Zeroizing<String>, Html> {
     let source = form.source()?;
     let typed = form.fields.new_passphrase().map_err(failure_text)?;
     let passphrase = Zeroizing::new(typed.to_owned());

@@ -9,7 +9,7 @@ use allod_core::{recovery_sheet::RecoverySheet, restore::read_backup, system::lo
 use allod_home::RestoreOptions;
 use allod_store::EngineName;
 use axum::{body::Bytes, extract::Multipart, response::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use tokio::task::spawn_blocking;
 use zeroize::Zeroizing;
 
@@ -154,7 +154,7 @@ pub async fn from_relay(mut context: PageContext, form: Multipart) -> Response {
     })
 }
 
-fn passphrase_fields(sent: &FormData) -> Markup {
+fn passphrase_fields(sent: &FormData) -> Html {
     Field::new_passphrase_from(sent, "page-restore-passphrase", false)
 }
 
@@ -164,7 +164,7 @@ async fn restore(
     context: &PageContext,
     found: FoundBackup,
     sent: &FormData,
-) -> Result<Response, Markup> {
+) -> Result<Response, Html> {
     let passphrase = Zeroizing::new(sent.new_passphrase().map_err(failure_text)?.to_owned());
     let options = RestoreOptions {
         home: context.page.home().to_owned(),

@@ -10,7 +10,7 @@ use allod_finance::Books;
 use allod_formats::import::{Hints, ImportError, confined};
 use allod_messages::insights::{contract_json, found::ContractSummary};
 use axum::{extract::Request, response::Response};
-use maud::{Markup, html};
+use maud::{Html, html};
 use tokio::task::spawn_blocking;
 
 use crate::{
@@ -61,7 +61,7 @@ pub(super) async fn show(context: PageContext) -> Response {
     super::screen("page-first-try", &content)
 }
 
-fn render_file_form(context: &PageContext, buttons: Markup) -> Markup {
+fn render_file_form(context: &PageContext, buttons: Html) -> Html {
     let input = html! { input #file type="file" name="file" required; };
     html! {
         form.stack method="post" enctype="multipart/form-data" action=(context.form_action(HERE)) {
@@ -72,7 +72,7 @@ fn render_file_form(context: &PageContext, buttons: Markup) -> Markup {
     }
 }
 
-fn render_preview(context: &PageContext, preview: &Preview) -> Markup {
+fn render_preview(context: &PageContext, preview: &Preview) -> Html {
     let count = preview.payments;
     let skip = context.post_form("/first/try/drop", secondary_button("page-first-try-skip"));
     let keep = button_to("/first/passphrase", "page-first-try-keep");
@@ -83,10 +83,10 @@ fn render_preview(context: &PageContext, preview: &Preview) -> Markup {
             (sections(&found, None))
         } @else if count > 0 {
             (heading("page-first-try", msg!("page-records-transaction", count)))
-            (card(empty_state(Icon::Contract, "insights-none-renews", Markup::default())))
+            (card(empty_state(Icon::Contract, "insights-none-renews", Html::default())))
         } @else {
             (headline("page-first-try"))
-            (card(empty_state(Icon::Question, "page-first-try-later", Markup::default())))
+            (card(empty_state(Icon::Question, "page-first-try-later", Html::default())))
         }
         (decision("page-first-try-not-kept", skip, keep))
         (fold("page-first-try-other", render_file_form(context, secondary_submit("page-go-on"))))

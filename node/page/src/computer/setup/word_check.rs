@@ -3,7 +3,7 @@
 use std::iter::repeat_with;
 
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 use rand_core::Rng;
 
 use crate::{
@@ -24,7 +24,7 @@ pub fn three_of_24() -> [usize; 3] {
 }
 
 /// Renders a computer's 24 words, and how to treat them.
-pub fn words_list(words: &str) -> Markup {
+pub fn words_list(words: &str) -> Html {
     html! {
         (Card::untitled().padded(numbered_words(words)))
         (Notice::new(Icon::Eye, "page-first-words-care").title("page-first-words-once"))
@@ -33,7 +33,7 @@ pub fn words_list(words: &str) -> Markup {
 }
 
 /// Renders a field for each word that is asked for.
-pub fn word_fields(context: &PageContext, asked: [usize; 3]) -> Markup {
+pub fn word_fields(context: &PageContext, asked: [usize; 3]) -> Html {
     let is_retry = context.flash.is_some();
     html! {
         @for number in asked {

@@ -1,6 +1,7 @@
 //! Cards, the parts that fill them, and their layout.
 
-use maud::{Markup, Render, html};
+use allod_messages::HtmlExt;
+use maud::{Html, Output, ToHtml, html};
 
 use super::{Icon, Phrase, Tone, icon_badge, link_to, tag};
 
@@ -10,10 +11,10 @@ use super::{Icon, Phrase, Tone, icon_badge, link_to, tag};
 #[derive(Default)]
 pub struct Card {
     id: Option<&'static str>,
-    title: Option<Markup>,
-    beside_title: Markup,
-    parts: Markup,
-    footer: Markup,
+    title: Option<Html>,
+    beside_title: Html,
+    parts: Html,
+    footer: Html,
 }
 
 impl Card {
@@ -27,7 +28,7 @@ impl Card {
 
     /// Creates a card with a title and the number of its rows.
     pub fn with_count(title: impl Phrase, count: usize) -> Self {
-        Self::new(html! { (title.markup()) " " (tag(Tone::Plain, count.render())) })
+        Self::new(html! { (title.markup()) " " (tag(Tone::Plain, count.to_html())) })
     }
 
     /// Creates a card without a title.
@@ -61,76 +62,76 @@ impl Card {
 
     /// Adds a part that has its own padding: rows, a table, facts, tabs, a disclosure, an empty
     /// state or a `form.part`. Empty markup adds nothing.
-    pub fn part(mut self, part: impl Render) -> Self {
-        part.render_to(&mut self.parts.0);
+    pub fn part(mut self, part: impl ToHtml) -> Self {
+        self.parts.push(part);
         self
     }
 
     /// Adds paragraphs or other loose content, with padding. Empty markup adds nothing.
-    pub fn padded(self, content: Markup) -> Self {
-        self.part(html! { @if !content.0.is_empty() { div.part { (content) } } })
+    pub fn padded(self, content: Html) -> Self {
+        self.part(html! { @if !content.is_empty() { div.part { (content) } } })
     }
 
     /// Sets the row at the card's end, for one line and its actions.
-    pub fn footer(self, footer: Markup) -> Self {
+    pub fn footer(self, footer: Html) -> Self {
         Self { footer, ..self }
     }
 }
 
-impl Render for Card {
-    fn render(&self) -> Markup {
-        if self.parts.0.is_empty() && self.footer.0.is_empty() {
-            return Markup::default();
+impl ToHtml for Card {
+    fn append_html_to(&self, output: &mut Output) {
+        if self.parts.is_empty() && self.footer.is_empty() {
+            return;
         }
 
-        html! {
+        output.push(html! {
             section.card id=[self.id] {
                 @if let Some(title) = &self.title { header { h2 { (title) } (self.beside_title) } }
                 (self.parts)
-                @if !self.footer.0.is_empty() { footer { (self.footer) } }
+                @if !self.footer.is_empty() { footer { (self.footer) } }
             }
-        }
+        });
     }
 }
 
 /// A [`Card`] with one part and no title.
-pub fn card(part: impl Render) -> Markup {
-    Card::untitled().part(part).render()
+pub fn card(part: impl ToHtml) -> Html {
+    Card::untitled().part(part).to_html()
 }
 
 /// A wide column and a narrow one, which stand below each other on a small screen.
-pub fn sides(main: Markup, aside: Markup) -> Markup {
+pub fn sides(main: Html, aside: Html) -> Html {
     html! { div.sides { div.stack { (main) } div.stack { (aside) } } }
 }
 
 /// Works like [`sides`], with columns of the same width.
-pub fn even_sides(left: Markup, right: Markup) -> Markup {
+pub fn even_sides(left: Html, right: Html) -> Html {
     html! { div.sides.even { div.stack { (left) } div.stack { (right) } } }
 }
 
 /// A summary list of [`fact`]s, for a card. Without any, it renders as nothing.
-pub fn facts(facts: Markup) -> Markup {
-    html! { @if !facts.0.is_empty() { dl.facts { (facts) } } }
+pub fn facts(facts: Html) -> Html {
+    html! { @if !facts.is_empty() { dl.facts { (facts) } } }
 }
 
 /// A label and its value, in [`facts`].
-pub fn fact(label: impl Phrase, value: impl Render) -> Markup {
+pub fn fact(label: impl Phrase, value: impl ToHtml) -> Html {
     html! { div { dt { (label.markup()) } dd { (value) } } }
 }
 
 /// A disclosure, for a card. Its content is hidden until its summary is clicked.
-pub fn fold(summary: impl Phrase, content: impl Render) -> Markup {
+pub fn fold(summary: impl Phrase, content: impl ToHtml) -> Html {
     fold_open_if(summary, false, content)
 }
 
 /// A [`fold`] that starts open if its content needs to be seen.
-pub fn fold_open_if(summary: impl Phrase, is_open: bool, content: impl Render) -> Markup {
+pub fn fold_open_if(summary: impl Phrase, is_open: bool, content: impl ToHtml) -> Html {
     html! { details.fold open[is_open] { summary { (summary.markup()) } div.part { (content) } } }
 }
 
 /// What a card shows while its list is empty: what belongs there, and one way to get it. `action`
 /// may be empty.
-pub fn empty_state(icon: Icon, text: impl Phrase, action: Markup) -> Markup {
+pub fn empty_state(icon: Icon, text: impl Phrase, action: Html) -> Html {
     html! { div.empty { (icon_badge(Tone::Plain, icon)) p { (text.markup()) } (action) } }
 }
 
@@ -139,7 +140,7 @@ pub fn tabs(
     label: &'static str,
     current_path: &str,
     links: impl IntoIterator<Item = (impl AsRef<str>, impl Phrase)>,
-) -> Markup {
+) -> Html {
     html! {
         nav.local aria-label=(super::say_text(label)) {
             @for (path, text) in links {
@@ -154,9 +155,9 @@ pub fn tabs(
 pub struct Notice {
     tone: Tone,
     icon: Icon,
-    title: Markup,
-    text: Markup,
-    action: Markup,
+    title: Html,
+    text: Html,
+    action: Html,
     others: Vec<Self>,
 }
 
@@ -166,9 +167,9 @@ impl Notice {
         Self {
             tone: Tone::Plain,
             icon,
-            title: Markup::default(),
+            title: Html::default(),
             text: text.markup(),
-            action: Markup::default(),
+            action: Html::default(),
             others: Vec::new(),
         }
     }
@@ -195,52 +196,52 @@ impl Notice {
     }
 
     /// Sets the action to a finished control, such as a form with a button.
-    pub fn action(self, action: Markup) -> Self {
+    pub fn action(self, action: Html) -> Self {
         Self { action, ..self }
     }
 
     /// Renders these notices as one, with the red ones first. Each keeps its own action.
-    pub fn render_joined(notices: impl IntoIterator<Item = Self>) -> Markup {
+    pub fn render_joined(notices: impl IntoIterator<Item = Self>) -> Html {
         let mut notices: Vec<Self> = notices.into_iter().collect();
         notices.sort_by_key(|notice| notice.tone != Tone::Bad);
 
         let mut notices = notices.into_iter();
         let Some(mut first) = notices.next() else {
-            return Markup::default();
+            return Html::default();
         };
         first.others.extend(notices);
-        first.render()
+        first.to_html()
     }
 
-    fn render_content(&self) -> Markup {
+    fn render_content(&self) -> Html {
         html! { (self.icon) p { span.title { (self.title) } (self.text) } (self.action) }
     }
 }
 
-impl Render for Notice {
-    fn render(&self) -> Markup {
-        html! {
+impl ToHtml for Notice {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! {
             div class=(self.tone.class_of("note")) {
                 (self.render_content())
                 @for other in &self.others { div.also { (other.render_content()) } }
             }
-        }
+        });
     }
 }
 
 /// The end of a sheet: the one line that could change the decision, then no and yes at the same
 /// size. `line` may be empty.
-pub fn decision(line: impl Phrase, no: Markup, yes: Markup) -> Markup {
+pub fn decision(line: impl Phrase, no: Html, yes: Html) -> Html {
     let line = line.markup();
     html! {
         div.decide {
-            @if !line.0.is_empty() { p { (line) } }
+            @if !line.is_empty() { p { (line) } }
             div.actions { (no) (yes) }
         }
     }
 }
 
 /// A link to a topic of the help page.
-pub fn help_link(topic: crate::framework::help::Topic) -> Markup {
+pub fn help_link(topic: crate::framework::help::Topic) -> Html {
     link_to(topic.path(), topic.title_id())
 }

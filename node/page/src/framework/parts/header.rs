@@ -1,6 +1,7 @@
 //! The top of a screen, and the figures below it.
 
-use maud::{Markup, Render, html};
+use allod_messages::HtmlExt;
+use maud::{Html, Output, ToHtml, html};
 
 use super::{Menu, Phrase};
 
@@ -8,24 +9,24 @@ use super::{Menu, Phrase};
 /// of a decision.
 #[must_use]
 pub struct PageHeader {
-    badge: Markup,
-    title: Markup,
-    line: Markup,
-    actions: Markup,
+    badge: Html,
+    title: Html,
+    line: Html,
+    actions: Html,
 }
 
 impl PageHeader {
     pub fn new(title: impl Phrase) -> Self {
         Self {
-            badge: Markup::default(),
+            badge: Html::default(),
             title: title.markup(),
-            line: Markup::default(),
-            actions: Markup::default(),
+            line: Html::default(),
+            actions: Html::default(),
         }
     }
 
     /// Sets the badge before the title.
-    pub fn badge(self, badge: Markup) -> Self {
+    pub fn badge(self, badge: Html) -> Self {
         Self { badge, ..self }
     }
 
@@ -38,57 +39,57 @@ impl PageHeader {
     }
 
     /// Adds a button, or a form with one. Empty markup adds nothing.
-    pub fn action(mut self, action: Markup) -> Self {
-        self.actions.0.push_str(&action.0);
+    pub fn action(mut self, action: Html) -> Self {
+        self.actions.push(action);
         self
     }
 
     /// Adds the menu, which belongs after the actions.
     pub fn menu(self, menu: Menu) -> Self {
-        self.action(menu.render())
+        self.action(menu.to_html())
     }
 }
 
-impl Render for PageHeader {
-    fn render(&self) -> Markup {
-        html! {
+impl ToHtml for PageHeader {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! {
             header.top {
                 (self.badge)
                 div {
                     h1 { (self.title) }
-                    @if !self.line.0.is_empty() { p.hint { (self.line) } }
+                    @if !self.line.is_empty() { p.hint { (self.line) } }
                 }
-                @if !self.actions.0.is_empty() { div.actions { (self.actions) } }
+                @if !self.actions.is_empty() { div.actions { (self.actions) } }
             }
-        }
+        });
     }
 }
 
 /// A [`PageHeader`] with only a title.
-pub fn headline(title: impl Phrase) -> Markup {
-    PageHeader::new(title).render()
+pub fn headline(title: impl Phrase) -> Html {
+    PageHeader::new(title).to_html()
 }
 
 /// A [`PageHeader`] with a title and one line.
-pub fn heading(title: impl Phrase, line: impl Phrase) -> Markup {
-    PageHeader::new(title).line(line).render()
+pub fn heading(title: impl Phrase, line: impl Phrase) -> Html {
+    PageHeader::new(title).line(line).to_html()
 }
 
 /// An amount, a count or a date in large type.
 #[must_use]
 pub struct Figure {
-    label: Markup,
-    value: Markup,
-    hint: Markup,
+    label: Html,
+    value: Html,
+    hint: Html,
     is_late: bool,
 }
 
 impl Figure {
-    pub fn new(label: impl Phrase, value: impl Render) -> Self {
+    pub fn new(label: impl Phrase, value: impl ToHtml) -> Self {
         Self {
             label: label.markup(),
-            value: value.render(),
-            hint: Markup::default(),
+            value: value.to_html(),
+            hint: Html::default(),
             is_late: false,
         }
     }
@@ -103,7 +104,7 @@ impl Figure {
 
     /// Adds a few words after the hint, such as "as of 31 December".
     pub fn remark(self, remark: impl Phrase) -> Self {
-        let hint = html! { (self.hint) @if !self.hint.0.is_empty() { " · " } (remark.markup()) };
+        let hint = html! { (self.hint) @if !self.hint.is_empty() { " · " } (remark.markup()) };
         Self { hint, ..self }
     }
 
@@ -116,22 +117,22 @@ impl Figure {
     }
 }
 
-impl Render for Figure {
-    fn render(&self) -> Markup {
-        html! {
+impl ToHtml for Figure {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! {
             div {
                 dt { (self.label) }
                 dd {
                     b class=[self.is_late.then_some("late")] { (self.value) }
-                    @if !self.hint.0.is_empty() { " " span.hint { (self.hint) } }
+                    @if !self.hint.is_empty() { " " span.hint { (self.hint) } }
                 }
             }
-        }
+        });
     }
 }
 
 /// Up to three [`Figure`]s side by side. Without any, it renders as nothing.
-pub fn figures(figures: impl IntoIterator<Item = impl Render>) -> Markup {
+pub fn figures(figures: impl IntoIterator<Item = impl ToHtml>) -> Html {
     let content = html! { @for figure in figures { (figure) } };
-    html! { @if !content.0.is_empty() { dl.figures { (content) } } }
+    html! { @if !content.is_empty() { dl.figures { (content) } } }
 }

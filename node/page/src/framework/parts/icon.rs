@@ -1,6 +1,6 @@
 //! Line icons, drawn on a grid of 24 by 24.
 
-use maud::{Markup, Render, html};
+use maud::{Output, ToHtml, html};
 
 /// An icon. It is hidden from screen readers, so words beside it must say the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,8 +73,8 @@ impl Icon {
     }
 }
 
-impl Render for Icon {
-    fn render(&self) -> Markup {
-        html! { svg.icon viewBox="0 0 24 24" aria-hidden="true" { path d=(self.outline()) {} } }
+impl ToHtml for Icon {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! { svg.icon viewBox="0 0 24 24" aria-hidden="true" { path d=(self.outline()) {} } });
     }
 }

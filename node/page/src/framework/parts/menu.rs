@@ -1,14 +1,15 @@
 //! The menu that holds the further actions of a row or a screen.
 
-use maud::{Markup, Render, html};
+use allod_messages::HtmlExt;
+use maud::{Html, Output, ToHtml, html};
 
 use super::{Icon, Phrase, say};
 
 /// A menu that opens without a script. It renders as nothing while it has no item.
 #[must_use]
 pub struct Menu {
-    subject: Markup,
-    items: Vec<Markup>,
+    subject: Html,
+    items: Vec<Html>,
 }
 
 impl Menu {
@@ -27,17 +28,17 @@ impl Menu {
     }
 
     /// Adds a finished item, such as a form with one button. Empty markup adds nothing.
-    pub fn item(mut self, item: Markup) -> Self {
-        if !item.0.is_empty() {
+    pub fn item(mut self, item: Html) -> Self {
+        if !item.is_empty() {
             self.items.push(item);
         }
         self
     }
 }
 
-impl Render for Menu {
-    fn render(&self) -> Markup {
-        html! {
+impl ToHtml for Menu {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! {
             @if !self.items.is_empty() {
                 // Of all `details` with one name, a browser keeps only one open.
                 details.more name="more" {
@@ -45,11 +46,11 @@ impl Render for Menu {
                     div { @for item in &self.items { (item) } }
                 }
             }
-        }
+        });
     }
 }
 
 /// A link as an item of a [`Menu`].
-pub fn menu_link(path: impl AsRef<str>, text: impl Phrase) -> Markup {
+pub fn menu_link(path: impl AsRef<str>, text: impl Phrase) -> Html {
     html! { a.item href=(path.as_ref()) { (text.markup()) } }
 }

@@ -1,6 +1,7 @@
 //! Lists in which each row is one matter: who, one line, a tag and one action.
 
-use maud::{Markup, Render, html};
+use allod_messages::HtmlExt;
+use maud::{Html, Output, ToHtml, html};
 
 use super::{Menu, Phrase, Tone, tag};
 
@@ -8,11 +9,11 @@ use super::{Menu, Phrase, Tone, tag};
 #[must_use]
 #[derive(Default)]
 pub struct Row {
-    badge: Markup,
-    title: Markup,
-    lines: Markup,
-    end: Markup,
-    actions: Markup,
+    badge: Html,
+    title: Html,
+    lines: Html,
+    end: Html,
+    actions: Html,
 }
 
 impl Row {
@@ -30,25 +31,25 @@ impl Row {
     }
 
     /// Creates a row with a small label above a value.
-    pub fn labelled(label: impl Phrase, value: impl Render) -> Self {
+    pub fn labelled(label: impl Phrase, value: impl ToHtml) -> Self {
         Self::plain(html! { span.hint { (label.markup()) } " " (value) })
     }
 
     /// Sets the badge at the row's start.
-    pub fn badge(self, badge: Markup) -> Self {
+    pub fn badge(self, badge: Html) -> Self {
         Self { badge, ..self }
     }
 
     /// Adds a small line below the name. Empty markup adds nothing.
     pub fn line(self, line: impl Phrase) -> Self {
         let line = line.markup();
-        self.below(html! { @if !line.0.is_empty() { span.hint { (line) } } })
+        self.below(html! { @if !line.is_empty() { span.hint { (line) } } })
     }
 
     /// Adds other content below the name, such as [`marks`](super::marks).
-    pub fn below(mut self, content: Markup) -> Self {
-        self.lines.0.push(' ');
-        self.lines.0.push_str(&content.0);
+    pub fn below(mut self, content: Html) -> Self {
+        self.lines.push(' ');
+        self.lines.push(content);
         self
     }
 
@@ -58,49 +59,49 @@ impl Row {
     }
 
     /// Adds something short after the text, such as an amount or a finished tag.
-    pub fn end(mut self, content: impl Render) -> Self {
-        self.end.0.push(' ');
-        content.render_to(&mut self.end.0);
+    pub fn end(mut self, content: impl ToHtml) -> Self {
+        self.end.push(' ');
+        self.end.push(content);
         self
     }
 
     /// Adds the row's action: a [`row_link`], or a form with a [`row_button`].
-    pub fn action(mut self, action: Markup) -> Self {
-        self.actions.0.push_str(&action.0);
+    pub fn action(mut self, action: Html) -> Self {
+        self.actions.push(action);
         self
     }
 
     /// Adds the menu, which belongs after the action.
     pub fn menu(self, menu: Menu) -> Self {
-        self.action(menu.render())
+        self.action(menu.to_html())
     }
 }
 
-impl Render for Row {
-    fn render(&self) -> Markup {
-        html! {
+impl ToHtml for Row {
+    fn append_html_to(&self, output: &mut Output) {
+        output.push(html! {
             li {
                 (self.badge)
                 div.what { (self.title) (self.lines) }
                 (self.end)
-                @if !self.actions.0.is_empty() { div.actions { (self.actions) } }
+                @if !self.actions.is_empty() { div.actions { (self.actions) } }
             }
-        }
+        });
     }
 }
 
 /// A list of [`Row`]s, for a card. Without any, it renders as nothing.
-pub fn rows(rows: impl IntoIterator<Item = impl Render>) -> Markup {
+pub fn rows(rows: impl IntoIterator<Item = impl ToHtml>) -> Html {
     let content = html! { @for row in rows { (row) } };
-    html! { @if !content.0.is_empty() { ul.rows { (content) } } }
+    html! { @if !content.is_empty() { ul.rows { (content) } } }
 }
 
 /// A row's action that opens a screen. A screen reader also says `subject`, the row's name.
-pub fn row_link(path: impl AsRef<str>, text: impl Phrase, subject: impl Render) -> Markup {
+pub fn row_link(path: impl AsRef<str>, text: impl Phrase, subject: impl ToHtml) -> Html {
     html! { a.button.quiet href=(path.as_ref()) { (super::with_screen_reader_text(text, subject)) } }
 }
 
 /// A row's action that sends its form. A screen reader also says `subject`, the row's name.
-pub fn row_button(text: impl Phrase, subject: impl Render) -> Markup {
+pub fn row_button(text: impl Phrase, subject: impl ToHtml) -> Html {
     html! { button.quiet { (super::with_screen_reader_text(text, subject)) } }
 }

@@ -1,6 +1,7 @@
 //! Tables. On a narrow screen each line becomes a block: the name and the amount, then the rest.
 
-use maud::{Markup, Render, html};
+use allod_messages::HtmlExt;
+use maud::{Html, Output, ToHtml, html};
 
 use super::{Menu, Phrase, Title, Tone, say};
 
@@ -73,7 +74,7 @@ impl Table {
     }
 
     fn has_actions(&self) -> bool {
-        self.lines.iter().any(|line| !line.actions.0.is_empty())
+        self.lines.iter().any(|line| !line.actions.is_empty())
     }
 
     /// The class of the cells of the column with this index.
@@ -87,7 +88,7 @@ impl Table {
         }
     }
 
-    fn render_line(&self, line: &TableLine, has_actions: bool) -> Markup {
+    fn render_line(&self, line: &TableLine, has_actions: bool) -> Html {
         html! {
             tr class=[line.is_suspect.then_some("bad")] {
                 th scope="row" {
@@ -104,14 +105,14 @@ impl Table {
     }
 }
 
-impl Render for Table {
-    fn render(&self) -> Markup {
+impl ToHtml for Table {
+    fn append_html_to(&self, output: &mut Output) {
         if self.lines.is_empty() {
-            return Markup::default();
+            return;
         }
 
         let has_actions = self.has_actions();
-        html! {
+        output.push(html! {
             div.table {
                 table aria-label=(self.label) {
                     thead {
@@ -129,7 +130,7 @@ impl Render for Table {
                     }
                 }
             }
-        }
+        });
     }
 }
 
@@ -137,11 +138,11 @@ impl Render for Table {
 #[must_use]
 #[derive(Default)]
 pub struct TableLine {
-    badge: Markup,
-    name: Markup,
-    below: Markup,
-    cells: Vec<Markup>,
-    actions: Markup,
+    badge: Html,
+    name: Html,
+    below: Html,
+    cells: Vec<Html>,
+    actions: Html,
     is_suspect: bool,
 }
 
@@ -155,19 +156,19 @@ impl TableLine {
     }
 
     /// Sets the badge before the name.
-    pub fn badge(self, badge: Markup) -> Self {
+    pub fn badge(self, badge: Html) -> Self {
         Self { badge, ..self }
     }
 
     /// Adds a small line below the name. Empty markup adds nothing.
     pub fn line(mut self, line: impl Phrase) -> Self {
-        self.below.0.push_str(&optional_hint(line.markup()).0);
+        self.below.push(optional_hint(line.markup()));
         self
     }
 
     /// Adds the next cell, which may be empty.
-    pub fn cell(mut self, content: impl Render) -> Self {
-        self.cells.push(content.render());
+    pub fn cell(mut self, content: impl ToHtml) -> Self {
+        self.cells.push(content.to_html());
         self
     }
 
@@ -177,25 +178,25 @@ impl TableLine {
     }
 
     /// Adds the next cell, with a number in bold.
-    pub fn number(self, number: impl Render) -> Self {
-        self.number_with_hint(number, Markup::default())
+    pub fn number(self, number: impl ToHtml) -> Self {
+        self.number_with_hint(number, Html::default())
     }
 
     /// Adds the next cell, with a number in bold and a few words below it.
-    pub fn number_with_hint(self, number: impl Render, hint: impl Phrase) -> Self {
+    pub fn number_with_hint(self, number: impl ToHtml, hint: impl Phrase) -> Self {
         self.cell(html! { b { (number) } (optional_hint(hint.markup())) })
     }
 
     /// Adds the line's action: a [`row_link`](super::row_link), or a form with a
     /// [`row_button`](super::row_button).
-    pub fn action(mut self, action: Markup) -> Self {
-        self.actions.0.push_str(&action.0);
+    pub fn action(mut self, action: Html) -> Self {
+        self.actions.push(action);
         self
     }
 
     /// Adds the menu, which belongs after the action.
     pub fn menu(self, menu: Menu) -> Self {
-        self.action(menu.render())
+        self.action(menu.to_html())
     }
 
     /// Shows the whole line in red, since it is dangerous.
@@ -207,6 +208,6 @@ impl TableLine {
     }
 }
 
-fn optional_hint(hint: Markup) -> Markup {
-    html! { @if !hint.0.is_empty() { " " span.hint { (hint) } } }
+fn optional_hint(hint: Html) -> Html {
+    html! { @if !hint.is_empty() { " " span.hint { (hint) } } }
 }

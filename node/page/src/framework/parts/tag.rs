@@ -1,6 +1,6 @@
 //! Tags, which give a state in up to three words, and the badges that begin a row or a header.
 
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{Icon, Phrase};
 
@@ -38,22 +38,22 @@ impl Tone {
 }
 
 /// A state, in up to three words.
-pub fn tag(tone: Tone, text: impl Phrase) -> Markup {
+pub fn tag(tone: Tone, text: impl Phrase) -> Html {
     html! { span class=(tone.class_of("tag")) { (text.markup()) } }
 }
 
 /// The tag of a company that has proved no site, and so may have any name.
-pub fn unverified_tag() -> Markup {
+pub fn unverified_tag() -> Html {
     tag(Tone::Doubt, "page-domain-unverified")
 }
 
 /// An icon on a rounded square.
-pub fn icon_badge(tone: Tone, icon: Icon) -> Markup {
+pub fn icon_badge(tone: Tone, icon: Icon) -> Html {
     html! { span class=(tone.class_of("badge")) { (icon) } }
 }
 
 /// A name's initial on a rounded square. Allod shows no logo, since anybody could send one.
-pub fn letter_badge(name: &str) -> Markup {
+pub fn letter_badge(name: &str) -> Html {
     let initial = name.chars().find(|letter| letter.is_alphanumeric());
     let initial: String = initial
         .into_iter()
@@ -64,6 +64,6 @@ pub fn letter_badge(name: &str) -> Markup {
 }
 
 /// The names of the details that a company has, each highlighted.
-pub fn marks(labels: impl IntoIterator<Item = impl Phrase>) -> Markup {
+pub fn marks(labels: impl IntoIterator<Item = impl Phrase>) -> Html {
     html! { span.marks { @for label in labels { mark { (label.markup()) } " " } } }
 }

@@ -4,7 +4,7 @@ use allod_api::{AskDetailJson, CheckIn, OrderPreviewJson, OwnCheckInJson, TermsS
 use allod_client::ClientError;
 use allod_protocol::model::refusal::Code;
 use axum::response::Response;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{Sheet, path, render_carriers, render_relay_help, render_stranger};
 use crate::{
@@ -70,7 +70,7 @@ impl<'s> OrderSheet<'s> {
     pub(super) async fn answer(
         &self,
         sent: &FormData,
-    ) -> Result<Result<Response, Markup>, PageError> {
+    ) -> Result<Result<Response, Html>, PageError> {
         let context = self.context;
         let preview = &self.sheet.preview;
         let here = path(&preview.id);
@@ -103,6 +103,6 @@ impl<'s> OrderSheet<'s> {
 
         let back = msg!("order-back", site = &self.order.site);
         let link = html! { a.button href=(page) data-leave="now" { (back) } };
-        show_parcel_code(self.context, check_in, Markup::default(), link)
+        show_parcel_code(self.context, check_in, Html::default(), link)
     }
 }

@@ -5,12 +5,13 @@ use allod_api::{
     ShowDealings, ShowPeer, ShowUseTotals, Url,
 };
 use allod_messages::{
+    HtmlExt,
     fields::{ME, groups_of_fields, shortened},
     rights::correct_path,
 };
 use allod_protocol::step::command::{GrantState, Mode, NodeKind, PeerState};
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use super::{connection, loans, uses};
 use crate::{
@@ -100,7 +101,7 @@ async fn show_company(context: &PageContext, peer: &PeerJson) -> PageResult {
     context.screen(Tab::Companies, name).show(html! {
         (back_link("/companies", "page-place-companies"))
         (render_header(context, peer, added.menu_items))
-        @if notice.0.is_empty() { (added.notice) } @else { (notice) }
+        @if notice.is_empty() { (added.notice) } @else { (notice) }
         (sides(main, aside))
     })
 }
@@ -111,7 +112,7 @@ fn is_her_company(context: &PageContext, peer: &PeerJson) -> bool {
     peer.kind.is(NodeKind::Company) && !context.is_company()
 }
 
-fn render_header(context: &PageContext, peer: &PeerJson, added_items: Markup) -> PageHeader {
+fn render_header(context: &PageContext, peer: &PeerJson, added_items: Html) -> PageHeader {
     let name = &peer.peer;
     let here = company_path(name);
     let mut menu = Menu::new(bdi(name));
@@ -145,9 +146,9 @@ async fn load_requests_card(
     context: &PageContext,
     peer: &PeerJson,
     known: Vec<RequestJson>,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     if !is_her_company(context, peer) {
-        return Ok(Markup::default());
+        return Ok(Html::default());
     }
 
     // A phone has no register, and knows only the requests to this peer.
@@ -164,7 +165,7 @@ async fn load_shared_card(
     context: &PageContext,
     peer: &str,
     held: &[GrantJson],
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let is_readable = |grant: &&GrantJson| {
         grant.state == GrantState::Active
             && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Once))

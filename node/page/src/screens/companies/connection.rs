@@ -2,7 +2,7 @@
 
 use allod_api::{ForgetPeer, OptionalWord, PeerJson, RenamePeer, ResumeLoans, ResumePeer};
 use allod_protocol::step::command::{NodeKind, PeerState};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     framework::{
@@ -18,7 +18,7 @@ use crate::{
 pub(super) async fn render_notice(
     context: &PageContext,
     peer: &PeerJson,
-) -> Result<Markup, PageError> {
+) -> Result<Html, PageError> {
     let state = if !crate::resume::is_unreached(context, peer).await? {
         state_notice(context, peer)
     } else if !peer.doubts.is_empty() {
@@ -78,7 +78,7 @@ fn state_notice(context: &PageContext, peer: &PeerJson) -> Option<Notice> {
     })
 }
 
-pub(super) fn connection_fold(peer: &PeerJson) -> Markup {
+pub(super) fn connection_fold(peer: &PeerJson) -> Html {
     let dates = facts(html! {
         (fact("page-company-connected-on", locale().day(&peer.since)))
         @if peer.last_seen.is_some() { (fact("page-company-heard", locale().when(&peer.last_seen))) }

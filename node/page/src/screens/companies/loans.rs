@@ -6,12 +6,13 @@ use allod_api::{
     FieldJson, GrantJson, ListHeldValues, OptionalWord, PeerJson, Time, UseTotalsJson,
 };
 use allod_messages::{
+    HtmlExt,
     delivery::Progress,
     fields::{self, FieldGroup, group_fields},
 };
 use allod_protocol::step::command::{Mode, PeerState, PurgeState, UnconfirmedPurge};
 use itertools::Itertools;
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::{
     framework::{
@@ -73,7 +74,7 @@ pub(super) async fn load_card(
 
     let lapse_line = lapse::line_for_lender(context, lapse::first(given));
     let pending = html! {
-        @if !lapse_line.0.is_empty() { p { (lapse::state_tag(lapse::first(given))) " " (lapse_line) } }
+        @if !lapse_line.is_empty() { p { (lapse::state_tag(lapse::first(given))) " " (lapse_line) } }
         (undelivered_line(peer, given))
         (unconfirmed_line(name, given))
         (ended_early_line(name, given, holding.as_ref()))
@@ -117,7 +118,7 @@ fn group_by_loan(lent: &OpenGrants, values: &[(String, Option<FieldJson>)]) -> V
             .max_by_key(|grant| grant.from)
             .filter(|grant| grant.mode == Mode::Once)
             .map(|grant| grant.from);
-        (lent_once_at, describe_conditions(lent, selector).0)
+        (lent_once_at, describe_conditions(lent, selector).source())
     };
 
     let mut by_loan = BTreeMap::<_, Vec<_>>::new();
@@ -229,10 +230,10 @@ fn count_uses_this_month(sources: &[String], totals: &UseTotalsJson) -> u64 {
 }
 
 /// Renders for what purposes and until when the company has this selector, with a line for each end.
-fn describe_conditions(lent: &OpenGrants, selector: &str) -> Markup {
+fn describe_conditions(lent: &OpenGrants, selector: &str) -> Html {
     let mut purposes = lent.purposes(selector);
     purposes.sort_by_key(|(_, end)| (end.is_none(), *end));
-    let has_same_end = |one, other| locale().until(one).0 == locale().until(other).0;
+    let has_same_end = |one, other| locale().until(one).source() == locale().until(other).source();
 
     let describe = |same_end: &[(&str, _)]| {
         let until = locale().until(same_end[0].1);
@@ -251,22 +252,23 @@ fn describe_conditions(lent: &OpenGrants, selector: &str) -> Markup {
 }
 
 /// Renders the purposes and ends once for all details, unless they differ.
-fn describe_shared_conditions(lent: &OpenGrants, holding: &Holding) -> Option<Markup> {
+fn describe_shared_conditions(lent: &OpenGrants, holding: &Holding) -> Option<Html> {
     let mut all = holding
         .selectors
         .iter()
         .map(|selector| describe_conditions(lent, selector));
     let first = all.next()?;
-    all.all(|other| other.0 == first.0).then_some(first)
+    all.all(|other| other.source() == first.source())
+        .then_some(first)
 }
 
 /// Says that a change has not reached the company yet, if that is so.
-fn undelivered_line(peer: &PeerJson, given: &[GrantJson]) -> Markup {
+fn undelivered_line(peer: &PeerJson, given: &[GrantJson]) -> Html {
     if peer.state != PeerState::Paired {
-        return Markup::default();
+        return Html::default();
     }
     let Some(progress) = Progress::from_grants(given) else {
-        return Markup::default();
+        return Html::default();
     };
 
     html! {
@@ -279,7 +281,7 @@ fn undelivered_line(peer: &PeerJson, given: &[GrantJson]) -> Markup {
 
 /// Says what the company knows to be taken back, while it has not confirmed that its copies are
 /// deleted.
-fn unconfirmed_line(peer: &str, given: &[GrantJson]) -> Markup {
+fn unconfirmed_line(peer: &str, given: &[GrantJson]) -> Html {
     let mut taken_back = Vec::new();
     for grant in given {
         if grant.purge == PurgeState::Awaited && grant.unconfirmed.is(UnconfirmedPurge::Heard) {
@@ -305,7 +307,7 @@ fn unconfirmed_line(peer: &str, given: &[GrantJson]) -> Markup {
 }
 
 /// Reports the loans that a clock running ahead has ended, unless they were renewed.
-fn ended_early_line(peer: &str, given: &[GrantJson], holding: Option<&Holding>) -> Markup {
+fn ended_early_line(peer: &str, given: &[GrantJson], holding: Option<&Holding>) -> Html {
     let ended = given
         .iter()
         .filter(|grant| grant.ended_early)

@@ -2,7 +2,7 @@
 
 use allod_api::{UseMonthJson, UseTallyJson, UseTotalsJson};
 use allod_messages::{fields::selector_label, letter_format, purpose_id};
-use maud::{Markup, html};
+use maud::{Html, html};
 
 use crate::framework::{bdi, parts::*};
 
@@ -11,9 +11,9 @@ const MONTHS_SHOWN: usize = 11;
 
 /// Renders the disclosure with a company's uses, if it has reported any. Unusual use opens it, and
 /// so does a link that leads to it.
-pub(super) fn uses_fold(totals: &UseTotalsJson, is_linked_to: bool) -> Markup {
+pub(super) fn uses_fold(totals: &UseTotalsJson, is_linked_to: bool) -> Html {
     let Some(newest) = totals.months.last() else {
-        return Markup::default();
+        return Html::default();
     };
     let usual_count = totals.exceeded_usual_count();
 
@@ -35,7 +35,7 @@ fn month_name(month: &UseMonthJson) -> String {
     letter_format::month_name(first_day, lang())
 }
 
-fn monthly_chart(months: &[UseMonthJson]) -> Markup {
+fn monthly_chart(months: &[UseMonthJson]) -> Html {
     let shown = &months[months.len().saturating_sub(MONTHS_SHOWN)..];
     let highest = shown.iter().map(|month| month.count).fold(1, u64::max);
     let column_width = 100.0 / MONTHS_SHOWN as f64;

@@ -69,7 +69,7 @@ fn a_writer_that_is_killed_leaves_whole_batches_and_all_that_it_acknowledged() {
         let (port, name) = place.split_once(' ').unwrap();
         let database = Database::open(target(port.parse().unwrap(), name), secret()).unwrap();
         let mut store = takes_over(&Shard::new(database, 0, &home, EAGER).unwrap());
-        for number in count(&store) + 1.. {
+        for number in count(&store) + 1..u32::MAX {
             store.commit(&batch(number)).unwrap();
             println!("\n{number}");
         }
