@@ -95,8 +95,8 @@ impl Route {
 
     /// Whether the fields that are not among the parts travel in the query.
     #[must_use]
-    pub fn has_query(&self) -> bool {
-        self.method == "GET" || self.is_upload
+    pub const fn has_query(&self) -> bool {
+        matches!(self.method.as_bytes(), b"GET") || self.is_upload
     }
 
     /// Whether this part is a segment of the path.

@@ -141,13 +141,23 @@ pub struct OperationEntry {
 
 impl OperationEntry {
     pub(super) fn for_operation<O: Operation>(tag: &'static str, handler: &'static str) -> Self {
-        // A phone serves no document, so its download leaves out the schemas of answers.
-        let answer = if cfg!(target_arch = "wasm32") {
-            SchemaSource::of::<Value>()
+        let request = SchemaSource::of::<O>;
+        if !cfg!(target_arch = "wasm32") {
+            let answer = SchemaSource::of::<O::Answer>();
+            return Self::new(O::ROUTE, tag, handler, request(), answer);
+        }
+
+        // A phone serves no document, so its download has only the schemas that reading a query
+        // needs. A request without fields accepts the empty object that the page sends.
+        let any = SchemaSource::of::<Value>();
+        if const { O::ROUTE.has_query() } {
+            Self::new(O::ROUTE, tag, handler, request(), any)
         } else {
-            SchemaSource::of::<O::Answer>()
-        };
-        Self::new(O::ROUTE, tag, handler, SchemaSource::of::<O>(), answer)
+            Self {
+                has_body: true,
+                ..Self::new(O::ROUTE, tag, handler, any, any)
+            }
+        }
     }
 
     /// Builds an entry from the schema of the request's type. Its fields are query parameters if
