@@ -389,6 +389,11 @@ impl Grant {
         self.parcel.as_ref()?.order.as_deref()
     }
 
+    /// Whether we lent it at a checkout, and the shop has not reported an order for it.
+    pub(crate) fn is_lent_for_unknown_order(&self) -> bool {
+        self.direction == Direction::Given && self.parcel.is_some() && self.order_number().is_none()
+    }
+
     /// Records that an order's loan was used for a label or an invoice. It keeps its first order.
     pub(crate) fn mark_used_for_order(&mut self, order: &str, recipient: Option<&str>) {
         let Some(parcel) = &mut self.parcel else {

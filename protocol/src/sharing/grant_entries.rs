@@ -159,6 +159,7 @@ impl EntryHandler for Revoked {
     const LINES: LogMessages = &[
         ("log-revoked", &["selectors"]),
         ("log-revoked-on-close", &["selectors"]),
+        ("log-order-ended", &["selectors"]),
     ];
     const AFTER_END: AfterEnd = AfterEnd::Counts;
 
@@ -187,11 +188,11 @@ impl EntryHandler for Revoked {
     }
 
     fn log_line(&self, names: &LogContext<'_, '_>) -> StoreResult<LogLine> {
-        let grant = names.find_case::<Grant>(self.grant)?;
-        let id = if grant.is_some_and(|grant| self.follows_close_by_holder(&grant)) {
-            "log-revoked-on-close"
-        } else {
-            "log-revoked"
+        let id = match names.find_case::<Grant>(self.grant)? {
+            Some(grant) if self.follows_close_by_holder(&grant) => "log-revoked-on-close",
+            // Our node ends such a loan by itself if its owner never got the parcel code.
+            Some(grant) if grant.is_lent_for_unknown_order() => "log-order-ended",
+            _ => "log-revoked",
         };
         names.grant_line(id, self.grant, self.selectors.iter().copied())
     }

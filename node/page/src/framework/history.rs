@@ -378,6 +378,7 @@ fn message_id(entry: &EntryJson) -> Option<&'static str> {
         ("log-cells", Sent) if text_fact(entry, "changed") == "address" => "page-happened-moved",
         ("log-revoked", Sent) => "page-happened-taken-back",
         ("log-revoked", Received) => "page-happened-took-back",
+        ("log-order-ended", Sent) => "page-happened-order-ended",
         ("log-gift", Received) => "page-happened-gift",
         ("log-gift-stopped", Received) => "page-happened-gift-stopped",
         ("log-gift-refused", Sent) => "page-happened-gift-refused",

@@ -8,7 +8,7 @@ use allod_protocol::{
         postal,
         refusal::Refusal,
     },
-    operations::{addresses::ListAddresses, older_grants::ListOlderGrants},
+    operations::{addresses::ListAddresses, older_grants::ListOlderGrants, view::ListEntries},
     peer::{
         domain::ManageDomain,
         pairing::{card_check::SiteKey, checkout_link::ListedCheckout},
@@ -26,7 +26,7 @@ use allod_sim::{
     World,
     network::NodeId,
     scanning::{checkout_code, published_checkout, take_parcel_code, tap},
-    scenario::text_of,
+    scenario::{full_page, text_of},
 };
 
 use super::{
@@ -297,6 +297,32 @@ fn a_new_checkout_ends_only_a_loan_whose_code_she_never_got() {
             .order
             .is_some()
     );
+}
+
+#[test]
+fn her_history_does_not_say_that_she_took_back_a_loan_that_her_node_ended() {
+    let mut it = WebShop::new(100_008);
+    let abandoned = it.tap();
+    let shipped = it.order(HOME);
+    it.label(&shipped).unwrap();
+    it.world.run_for(MINUTE);
+    it.world.revoke(it.alice, &shipped.grants[0]);
+
+    let history = ListEntries {
+        peer: None,
+        since: None,
+        page: full_page(),
+    };
+    let entries = it.world.run_ok(it.alice, history).items;
+    let ending_of = |order: &OwnCheckInView| {
+        let mut of_loan = entries
+            .iter()
+            .filter(|entry| entry.grant.as_ref() == order.grants.first());
+        let ending = of_loan.find(|entry| entry.kind == "Revoked");
+        ending.unwrap().summary.0
+    };
+    assert_eq!(ending_of(&abandoned), "log-order-ended");
+    assert_eq!(ending_of(&shipped), "log-revoked");
 }
 
 #[test]
