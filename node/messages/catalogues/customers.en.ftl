@@ -1,62 +1,6 @@
-
 ## A company's customers.
 
-help-customer = List or search your customers; with list --csv, save them for a spreadsheet
-help-customer-list = List your customers, connected or not, search them, or save them for a spreadsheet
-help-customer-list-search = Part of a name or customer number, or words in your own record. With --purpose, also whole words in what they lend
-help-customer-list-purpose = Show what is lent for this purpose. Each value counts as a use, and the customer is told
-help-customer-list-csv = Save those who have connected in this new file. The download is recorded and can’t be taken back
-help-customer-download = Keep track of the customer files you’ve downloaded
-help-customer-download-list = List your downloaded customer files, and which ones you must delete
-help-customer-download-gone = Confirm that a file and all its copies are gone
-help-customer-download-gone-download = The download’s id, such as d-27znhewh
-
-customers-empty = You don’t have any customers yet.
-customers-empty-search = Nothing matches in names, customer numbers or your own records. To search what customers lend, add --purpose.
-customers-empty-purpose = No matches among customers who lend for this purpose.
-customers-unchecked = { $name } (not checked)
-customers-column-id = Id
-customers-column-name = Customer
-customers-column-self-named = Name not checked
-customers-column-number = Customer number
-customers-column-since = Since
-customers-column-connected = Connected
-customers-column-lends = Lends
-customers-column-last = Last change
-customers-column-rest = Other details
-customers-as-of = as of
-customers-file-stem = customers
-customers-file-stem-incomplete = customers-incomplete
-
-customers-title = { $count ->
-        [0] No customers yet
-        [one] One customer
-       *[other] { $count } customers
-    }
-customers-lending = { $count ->
-        [0] No one is lending you anything for this
-        [one] One customer is lending you details for this
-       *[other] { $count } customers are lending you details for this
-    }
-customers-found = { $count ->
-        [0] No customers match “{ $words }”
-        [one] One customer matches “{ $words }”
-       *[other] { $count } customers match “{ $words }”
-    }
-customers-none-how = Anyone who scans your code appears here.
-customers-purpose = Show details lent for
-customers-name-a-purpose = No match in names, numbers or your records. Choose a purpose to search lent details too.
-customers-whole-words = Lent details only match on whole words: “Lyon”, but not “Ly”.
-customers-counted = Showing counts as a use, and each customer is told.
 customers-quoted = “{ $name }”
-customers-number = Customer number { $number }
-customers-closed = no longer connected
-customers-frozen = Blocked
-customers-search-records = Search your own records
-customers-disconnected = Disconnected
-customers-on-pause = Paused since restore
-customers-paused = paused after a restore
-customers-more = others
 
 customers-did-joined = connected with you
 customers-did-lent = lent you their { $things }
@@ -65,67 +9,13 @@ customers-did-changed = changed their { $things }
 customers-did-removed = removed their { $things }
 customers-did-took-back = took back their { $things }
 customers-did-left = is no longer connected
-customers-deeds = Customer activity
-customers-deeds-kept = The last 200 updates
 
-customers-welcome-lead = Leave this computer on, so that customers can reach it.
-customers-way-code = Create your counter code
-customers-way-code-how = Customers scan it to lend you their details.
-customers-way-list = Import your customer list
-customers-way-list-how = It stays on this computer.
 customers-see = See your customers
-customers-unreachable = Customers can’t connect: only this computer can reach your Allod.
-customers-request-due = Request about their data, due { $day }
-customers-request-notice = A customer is waiting for your reply
-customers-request-new = A customer has sent a request about their data
-customers-request-new-how = You can see the deadline for replying under Requests.
-customers-requests-all = See all { $count } requests
-customers-today-others = { $count } more will appear as you deal with these.
-customers-propose = { $count ->
-    [one] One customer proposed terms
-   *[other] { $count } customers proposed terms
-}
-customers-held = { $count ->
-    [one] Deletion for one customer unconfirmed { $since }
-   *[other] Deletion for { $count } customers unconfirmed { $since }
-}
-customers-held-notice = One of your systems hasn’t confirmed that it removed what was taken back
-customers-held-notice-why = Until it does, customers won’t be told that their data has been removed.
 
 downloads-too-many = You have { $most } downloads that you haven’t confirmed are gone, so you can’t download any more.
     .try = allod customer download list
 downloads-nobody = No connected customers match, so there’s nothing to download.
     .try = allod customer list
-downloads-written-values = { $count ->
-        [one] One customer is
-       *[other] { $count } customers are
-    } in { $file } and will be told. If anyone takes their details back, “allod customer download list” shows which file to delete.
-downloads-written-names = { $count ->
-        [one] One customer is
-       *[other] { $count } customers are
-    } in { $file }, without any lent values. To save values too, add --purpose.
-downloads-none = There are no downloads to keep track of.
-downloads-column-rows = Customers
-downloads-column-delete = Delete because of
-downloads-column-file = File
-downloads-forgotten = Noted. That file is no longer listed.
-downloads-forgotten-partly = Noted. Some customers can’t be reached right now, so that file may be listed again later. If it is, confirm again that it’s gone.
-downloads-form = Download for a spreadsheet
-downloads-form-values = <b>A download can’t be taken back.</b> Each customer in it is told. If one takes their details back, you must delete the file.
-downloads-zeros = If you open the file with a double-click, a spreadsheet drops the first 0 of a postcode and the + of a phone number. Import it instead, with those columns as text.
-downloads-form-names = It has names and numbers, but no lent details. If you erase one of these customers, you must delete the file.
-downloads-form-do = { $count ->
-        [one] Download this customer (CSV)
-       *[other] Download these { $count } customers (CSV)
-    }
-downloads-lead = Files you download are listed here, so you know when to delete one.
-downloads-no-values = No lent details
-downloads-due = To delete
-downloads-keep = Can be kept
-downloads-why = Delete it and any copies: it has details of { $people }
-downloads-say-gone = I’ve removed it
-downloads-notice = Delete a file you downloaded
-downloads-notice-why = It contains customer data that you’re no longer allowed to keep.
 
 ## A company with several shards. The page calls them groups, except where the reader has to tell the operator.
 
@@ -133,19 +23,6 @@ shards-missing = { $count ->
         [one] Shard { $shards } isn’t responding, so its
        *[other] Shards { $shards } aren’t responding, so their
     } customers are left out.
-shards-only-this = This only covers shard { $shard }, one of the company’s { $count }. “allod customer list” lists customers from all of them.
-shards-names = Names are only looked up on this shard. For a customer on another shard, use the id from “allod customer list”.
-shards-records-of-one = This customer is on shard { $shard }, one of { $count }. A reply only covers that shard’s records.
-watching-shards-missing = Customers on { $count ->
-        [one] shard
-       *[other] shards
-    } { $shards } may not have been told, because there was no response. You still have to tell them.
-    .try = run the same command again once all shards are up; anyone who still has the notice open won’t get it twice
-ask-everybody-shards-missing = Customers on { $count ->
-        [one] shard
-       *[other] shards
-    } { $shards } may not have been asked, because there was no response.
-    .try = run the same command again once all shards are up; anyone who already lends it or still has the request open won’t be asked twice
 page-shards-missing = Some customers are missing here
 page-shards-operator = If this continues, tell whoever runs your Allod that { $count ->
         [0] the database isn’t responding.
@@ -159,16 +36,9 @@ page-shards-away-unsure = If you were changing something, it may or may not have
 page-shards-groups = Customer groups
 page-shards-group = Group { $shard }
 page-shards-records = Your customers are kept in several groups, and each group has its own records. These are the records for group { $shard }.
-page-shards-import = Anything you import here is kept with customer group { $shard }, and can only be linked to customers in that group. For another group, import it on that group’s computer.
 page-shards-asks = Only group { $shard } is listed here.
 page-shards-copy = This only covers group { $shard } of your customers. Every other group has its own, on that group’s computer.
 page-shards-request = This customer is in group { $shard }, and Allod has only checked that group’s records. If you imported records about them into another group, you’ll need to deal with those yourself.
-page-shards-not-asked = Some customers weren’t asked this time. To include them, ask again when all customers can be shown.
-page-shards-leak-title = Some customers haven’t been told yet
-page-shards-leak-again = Allod won’t try again by itself. Keep this screen open and send it again.
-page-shards-leak-do = Send it again
 customers-did-returned = scanned again
-customers-column-address = Postal address
 customers-short-number = No. { $number }
 customers-shared-number = Shared number
-customers-shares-number = { $name } (shared number)

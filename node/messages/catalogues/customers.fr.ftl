@@ -1,62 +1,6 @@
-
 ## Les clients d’une entreprise.
 
-help-customer = Lister ou chercher vos clients ; avec list --csv, les enregistrer pour un tableur
-help-customer-list = Lister vos clients, reliés ou non, les chercher ou les enregistrer pour un tableur
-help-customer-list-search = Une partie d’un nom ou d’un numéro de client, ou des mots de votre fiche. Avec --purpose, aussi des mots entiers de ce qui est prêté
-help-customer-list-purpose = Montrer ce qui est prêté dans ce but. Chaque valeur compte comme une utilisation, et le client en est informé
-help-customer-list-csv = Enregistrer les clients qui se sont reliés dans ce nouveau fichier. Le téléchargement est noté et ne peut pas être repris
-help-customer-download = Suivre les fichiers de clients que vous avez téléchargés
-help-customer-download-list = Lister les fichiers où des clients ont été enregistrés, et ceux que vous devez supprimer
-help-customer-download-gone = Déclarer qu’un fichier et toutes ses copies n’existent plus
-help-customer-download-gone-download = L’identifiant du téléchargement, comme d-27znhewh
-
-customers-empty = Vous n’avez pas encore de clients.
-customers-empty-search = Rien ne correspond dans les noms, les numéros de client ou vos fiches. Pour chercher dans ce qui est prêté, ajoutez --purpose.
-customers-empty-purpose = Personne ne correspond parmi les clients qui prêtent dans ce but.
-customers-unchecked = { $name } (non vérifié)
-customers-column-id = Identifiant
-customers-column-name = Client
-customers-column-self-named = Nom non vérifié
-customers-column-number = Numéro de client
-customers-column-since = Depuis
-customers-column-connected = Relié
-customers-column-lends = Prête
-customers-column-last = Dernier changement
-customers-column-rest = Autres informations
-customers-as-of = en date du
-customers-file-stem = clients
-customers-file-stem-incomplete = clients-incomplet
-
-customers-title = { $count ->
-        [0] Pas encore de clients
-        [one] Un client
-       *[other] { $count } clients
-    }
-customers-lending = { $count ->
-        [0] Personne ne vous prête rien dans ce but
-        [one] Un client prête dans ce but
-       *[other] { $count } clients prêtent dans ce but
-    }
-customers-found = { $count ->
-        [0] Aucun client avec « { $words } »
-        [one] Un client avec « { $words } »
-       *[other] { $count } clients avec « { $words } »
-    }
-customers-none-how = Toute personne qui scanne votre code apparaît ici.
-customers-purpose = Afficher ce qui est prêté pour
-customers-name-a-purpose = Rien dans les noms, les numéros ni vos fiches. Choisissez un usage pour chercher aussi dans ce qui est prêté.
-customers-whole-words = Dans ce qui est prêté, seuls les mots entiers sont trouvés : « Lyon », mais pas « Ly ».
-customers-counted = Afficher compte comme une utilisation, et chaque client le saura.
 customers-quoted = « { $name } »
-customers-number = Numéro de client { $number }
-customers-closed = n’a plus de lien avec vous
-customers-frozen = Bloqué
-customers-search-records = Chercher dans vos fiches
-customers-disconnected = Plus relié
-customers-on-pause = En pause (restauration)
-customers-paused = en pause après une restauration
-customers-more = d’autres
 
 customers-did-joined = a rejoint vos clients
 customers-did-lent = vous a prêté : { $things }
@@ -65,67 +9,13 @@ customers-did-changed = a modifié : { $things }
 customers-did-removed = a retiré : { $things }
 customers-did-took-back = a repris : { $things }
 customers-did-left = n’a plus de lien avec vous
-customers-deeds = Activité des clients
-customers-deeds-kept = Les 200 dernières nouvelles
 
-customers-welcome-lead = Laissez cet ordinateur allumé pour que vos clients puissent le joindre.
-customers-way-code = Créer le code du comptoir
-customers-way-code-how = Vos clients le scannent pour vous prêter leurs informations.
-customers-way-list = Importer votre fichier clients
-customers-way-list-how = Il reste sur cet ordinateur.
 customers-see = Voir vos clients
-customers-unreachable = Vos clients ne peuvent pas se relier : seul cet ordinateur peut joindre votre Allod.
-customers-request-due = Demande sur ses données, à traiter d’ici le { $day }
-customers-request-notice = Un client attend votre réponse
-customers-request-new = Un client a envoyé une demande sur ses données
-customers-request-new-how = La date limite de réponse figure dans Demandes.
-customers-requests-all = Voir les { $count } demandes
-customers-today-others = { $count } de plus à suivre, une fois ceux-ci traités.
-customers-propose = { $count ->
-    [one] Un client propose ses conditions
-   *[other] { $count } clients proposent leurs conditions
-}
-customers-held = { $count ->
-    [one] Suppression non confirmée pour un client { $since }
-   *[other] Suppression non confirmée pour { $count } clients { $since }
-}
-customers-held-notice = Un de vos logiciels n’a pas confirmé une suppression
-customers-held-notice-why = D’ici là, vos clients ne reçoivent pas la confirmation qu’ils attendent.
 
 downloads-too-many = Vous avez déjà { $most } téléchargements dont vous n’avez pas confirmé la suppression, et ne pouvez pas en faire d’autres.
     .try = allod customer download list
 downloads-nobody = Aucun client relié ne correspond : il n’y a rien à télécharger.
     .try = allod customer list
-downloads-written-values = { $file } contient { $count ->
-        [one] un client, qui en sera informé
-       *[other] { $count } clients, qui en seront informés
-    }. Après une reprise, « allod customer download list » indique le fichier à supprimer.
-downloads-written-names = { $file } contient { $count ->
-        [one] un client
-       *[other] { $count } clients
-    }, sans aucune valeur prêtée. Pour enregistrer aussi les valeurs, ajoutez --purpose.
-downloads-none = Aucun téléchargement n’est à suivre.
-downloads-column-rows = Clients
-downloads-column-delete = À supprimer pour
-downloads-column-file = Fichier
-downloads-forgotten = C’est noté. Ce fichier n’est plus dans la liste.
-downloads-forgotten-partly = C’est noté. Certains clients sont injoignables pour l’instant : ce fichier reviendra peut-être dans la liste. Dites alors de nouveau qu’il n’existe plus.
-downloads-form = Télécharger pour un tableur
-downloads-form-values = <b>Un téléchargement ne se reprend pas.</b> Chaque client concerné le saura. Si l’un d’eux reprend ses informations, vous devrez supprimer le fichier.
-downloads-zeros = Si vous ouvrez le fichier d’un double clic, le tableur retire le premier 0 des codes postaux et le + des numéros de téléphone. Importez-le plutôt, avec ces colonnes au format texte.
-downloads-form-names = Il contient les noms et les numéros, mais rien de prêté. Si vous effacez l’un de ces clients, vous devrez supprimer le fichier.
-downloads-form-do = { $count ->
-        [one] Télécharger ce client (CSV)
-       *[other] Télécharger ces { $count } clients (CSV)
-    }
-downloads-lead = Vos fichiers téléchargés apparaissent ici, pour savoir quand en supprimer un.
-downloads-no-values = Rien de prêté
-downloads-due = À supprimer
-downloads-keep = Peut être gardé
-downloads-why = À supprimer avec ses copies : contient des informations sur { $people }
-downloads-say-gone = Fichier détruit
-downloads-notice = Supprimez un fichier que vous avez téléchargé
-downloads-notice-why = Il contient des données client que vous n’avez plus le droit de garder.
 
 ## A company with several shards. The page calls them groups, except where the reader has to tell the operator.
 
@@ -133,19 +23,6 @@ shards-missing = { $count ->
         [one] La partition { $shards } ne répond pas : ses
        *[other] Les partitions { $shards } ne répondent pas : leurs
     } clients manquent ici.
-shards-only-this = Ceci ne couvre que la partition { $shard }, l’une des { $count } de l’entreprise. « allod customer list » liste les clients de toutes.
-shards-names = Les noms ne sont cherchés que sur cette partition. Pour un client d’une autre, donnez l’identifiant que montre « allod customer list ».
-shards-records-of-one = Ce client est sur la partition { $shard }, l’une des { $count }. Une réponse ne couvre que les fiches de cette partition.
-watching-shards-missing = Les clients { $count ->
-        [one] de la partition
-       *[other] des partitions
-    } { $shards } n’ont peut-être pas été prévenus, faute de réponse. Il vous reste à les prévenir.
-    .try = relancez la même commande quand toutes les partitions répondent ; ceux qui ont encore le signalement ouvert ne le recevront pas deux fois
-ask-everybody-shards-missing = Les clients { $count ->
-        [one] de la partition
-       *[other] des partitions
-    } { $shards } n’ont peut-être pas reçu la demande, faute de réponse.
-    .try = relancez la même commande quand toutes les partitions répondent ; ceux qui prêtent déjà ou ont encore la demande ne la recevront pas deux fois
 page-shards-missing = Il manque des clients ici
 page-shards-operator = Si cela dure, dites à la personne qui s’occupe de votre Allod que { $count ->
         [0] la base de données ne répond pas.
@@ -159,16 +36,9 @@ page-shards-away-unsure = Si vous faisiez un changement, il a peut-être été e
 page-shards-groups = Groupes de clients
 page-shards-group = Groupe { $shard }
 page-shards-records = Vos clients sont répartis en plusieurs groupes, qui ont chacun leurs fiches. Voici celles du groupe { $shard }.
-page-shards-import = Ce que vous importez ici est rangé avec le groupe { $shard } de vos clients, et ne peut être rattaché qu’à eux. Pour un autre groupe, importez-le sur l’ordinateur de ce groupe.
 page-shards-asks = Seul le groupe { $shard } figure ici.
 page-shards-copy = Ceci ne couvre que le groupe { $shard } de vos clients. Pour chaque autre groupe, faites de même sur son ordinateur.
 page-shards-request = Cette personne est dans le groupe { $shard }, et Allod n’a regardé que les fiches de ce groupe. Si vous avez importé des fiches sur elle dans un autre groupe, occupez-vous-en vous-même.
-page-shards-not-asked = Certains clients n’ont pas reçu cette demande. Pour les inclure, refaites-la quand tous peuvent être affichés.
-page-shards-leak-title = Certains clients ne sont pas encore prévenus
-page-shards-leak-again = Allod ne réessaiera pas de lui-même. Gardez cet écran ouvert et renvoyez le signalement.
-page-shards-leak-do = Le renvoyer
 customers-did-returned = a scanné de nouveau
-customers-column-address = Adresse postale
 customers-short-number = N° { $number }
 customers-shared-number = Numéro en double
-customers-shares-number = { $name } (numéro en double)

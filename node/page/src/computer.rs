@@ -61,6 +61,7 @@ use maud::{Html, html};
 use crate::{
     framework::{
         Features, NewsContext, PageContext, PageError, ReplaceableScreen, Routes, Section, Tab,
+        assets,
         features::{CompanySections, FeatureFuture, OtherCompanies},
         news::NewsSource,
         parts::*,
@@ -79,6 +80,7 @@ impl Features for Computer {
         screens::routes().merge([
             answers::routes,
             app_address::routes,
+            assets::routes,
             assistants::routes,
             bills::routes,
             buying::routes,

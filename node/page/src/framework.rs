@@ -7,6 +7,8 @@
 pub mod address;
 pub mod agenda;
 pub mod ask_form;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) mod assets;
 pub mod calls;
 pub mod concerns;
 pub mod context;

@@ -6,10 +6,7 @@ use allod_core::failure::Failure;
 use allod_messages::{Facts, failure::error_json, locale::bdi};
 use allod_protocol::model::refusal::Code;
 use axum::{
-    http::{
-        StatusCode, Uri,
-        header::{CONTENT_TYPE, REFRESH},
-    },
+    http::{StatusCode, Uri, header::REFRESH},
     response::{IntoResponse, Redirect, Response},
 };
 use maud::{Html, html};
@@ -465,14 +462,4 @@ pub fn say_about_peers(id: &str, peers: &[&str]) -> Html {
 /// The link back to a company's page.
 pub fn back_to_company(peer: &str) -> Html {
     back_link(company_path(peer), bdi(peer))
-}
-
-/// Serves the stylesheet, the script and the icon, which contain nothing personal.
-pub async fn serve_asset(uri: Uri) -> Response {
-    let (content_type, text) = match uri.path() {
-        "/style.css" => ("text/css; charset=utf-8", include_str!("style.css")),
-        "/page.js" => ("text/javascript; charset=utf-8", include_str!("page.js")),
-        _ => ("image/svg+xml", include_str!("icon.svg")),
-    };
-    ([(CONTENT_TYPE, content_type)], text).into_response()
 }

@@ -6,7 +6,6 @@ use allod_api::{CompanyJson, ShowStatus, SyncPeers};
 use allod_core::relay::client_pool::Collection;
 
 use allod_messages::fields::ME;
-use axum::routing;
 use futures::future::join_all;
 use maud::{Html, ToHtml, html};
 
@@ -18,7 +17,7 @@ use crate::{
         RELOCATION_PATH, ReplaceableScreen, Routes, Section, Tab,
         address::{AddressForm, blank_address},
         agenda::Agenda,
-        bdi, company_page_link, frame, history, lapse, load_own_details,
+        bdi, company_page_link, history, lapse, load_own_details,
         parts::*,
         redirect, revoke_path,
     },
@@ -35,9 +34,6 @@ pub fn routes() -> Routes {
     Routes::new()
         .get("/", today_screen)
         .post(CHECK_PATH, check_for_news)
-        .route("/style.css", routing::get(frame::serve_asset))
-        .route("/page.js", routing::get(frame::serve_asset))
-        .route("/icon.svg", routing::get(frame::serve_asset))
 }
 
 async fn today_screen(context: PageContext) -> PageResult {

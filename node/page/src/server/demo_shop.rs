@@ -33,7 +33,7 @@ use super::{
     CONNECTIONS_MAX, accept_connections, auth::with_security_headers, bind_loopback,
     random_host_label,
 };
-use crate::framework::{FormData, Select, frame::serve_asset, locked, parts::*};
+use crate::framework::{FormData, Select, assets::serve_asset, locked, parts::*};
 
 /// The number of the first order.
 const FIRST_ORDER: u32 = 1_042;
