@@ -109,7 +109,8 @@ fn load_decision(
 /// Since when a field that came as a gift is accepted as our own, in values of the gift counter. 0
 /// means always, and `None` means that it is not accepted.
 struct Ownership {
-    /// The giver of its current value, if that was unsolicited.
+    /// The giver of its current value, if that came unsolicited, whether or not an answer also held
+    /// it.
     giver: Option<RelationshipId>,
     /// For its present value.
     since: Option<u64>,
@@ -141,7 +142,10 @@ fn load_ownership(tx: &Tx<'_>, kind: &Kind, row_key: &Key) -> StoreResult<Owners
         .as_ref()
         .is_some_and(|answered| answered.0 == digest)
     {
-        return Ok(always_ours);
+        return Ok(Ownership {
+            giver: Some(giver),
+            ..always_ours
+        });
     }
 
     let (since, first) =

@@ -207,6 +207,28 @@ fn an_answer_needs_no_yes_but_what_comes_after_it_does() {
     );
 }
 
+/// Her bills are the invoices that have a giver.
+#[test]
+fn a_given_invoice_keeps_its_giver_when_an_answer_holds_it_too() {
+    for is_answered_first in [false, true] {
+        let (mut world, [alice, shop, _]) = three(2_702);
+        if is_answered_first {
+            answered_access(&mut world, alice, shop);
+        }
+        world.grant_on(shop, alice, [TOTALS], GIFT);
+        world.settle();
+        answered_access(&mut world, alice, shop);
+
+        let invoices = view::Export {
+            kind: Some(Kind::parse("invoice").unwrap()),
+            page: full_page(),
+        };
+        let invoices = world.run_ok(alice, invoices).items;
+        assert_eq!(invoices.len(), 1);
+        assert!(invoices[0].giver.is_some(), "{is_answered_first}");
+    }
+}
+
 #[test]
 fn a_company_refuses_a_gift_and_says_so_until_it_has_accepted_that_giver_and_kind() {
     let (mut world, [_, shop, bank]) = three(2_703);
