@@ -50,7 +50,6 @@ mod reasons;
 mod records;
 mod references;
 mod signature;
-mod text;
 mod vcard;
 mod xlsx;
 
@@ -79,6 +78,7 @@ use self::{
     budget::BUDGET_EXCEEDED,
     limits::{FILE_MAX_BYTES, RECORDS_MAX, SKIPS_MAX, SKIPS_MAX_BYTES},
 };
+use crate::text;
 
 /// The result of reading a file.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -29,6 +29,7 @@ pub mod mime;
 pub mod qr;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod reply;
+mod text;
 
 // The manifest names this crate only to turn on a feature.
 #[cfg(target_arch = "wasm32")]

@@ -28,8 +28,6 @@ pub(crate) const SKIPS_MAX_BYTES: usize = 1024 * 1024;
 pub const LABEL_MAX_BYTES: usize = 256;
 /// The size of the sample from which the format is detected.
 pub(crate) const SNIFF_MAX_BYTES: usize = 64 * 1024;
-/// The size of the sample from which a legacy encoding is guessed. More does not improve the guess.
-pub(crate) const ENCODING_SAMPLE_MAX_BYTES: usize = 4 * 1024 * 1024;
 /// The number of lines that are searched for a table's separator and header.
 pub(crate) const HEADER_SEARCH_LINES: usize = 50;
 /// The most restarts after an unclosed quotation mark. Each may scan the rest of the file.

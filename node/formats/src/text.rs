@@ -10,8 +10,8 @@ use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
 use serde::{Deserialize, Deserializer};
 
-use super::limits::ENCODING_SAMPLE_MAX_BYTES;
-
+/// The size of the sample from which a legacy encoding is guessed. More does not improve the guess.
+const ENCODING_SAMPLE_MAX_BYTES: usize = 4 * 1024 * 1024;
 /// `€ ‘ ’ “ ” – —`, the no-break space and `£ § °` in Windows-1252. The detector goes by language,
 /// so it can't judge these alone.
 const WINDOWS_1252_SYMBOLS: [u8; 11] = [
