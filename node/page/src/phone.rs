@@ -8,7 +8,7 @@ mod recovery_sheet;
 mod restore;
 mod setup;
 
-use allod_api::{ListPeers, OptionalWord, RequestRight, RightWord, Url};
+use allod_api::{ListPeers, OptionalWord, RequestRight, RightWord, ShowPeer, Url};
 use allod_messages::rights::path;
 use allod_protocol::{
     model::time::Timestamp,
@@ -126,12 +126,18 @@ impl Features for Phone {
 }
 
 /// Asks to which company a rights request goes, and then which right it uses.
-async fn new_request(context: PageContext, form: FormData) -> PageResult {
+async fn new_request(mut context: PageContext, form: FormData) -> PageResult {
     let Some(addressee) = form.non_empty("who") else {
         return choose_company(&context).await;
     };
 
-    let peer = context.load_peer(addressee).await?;
+    let peer = match context.try_call(ShowPeer::new(addressee)).await {
+        Ok(peer) => peer,
+        Err(error) => {
+            context.flash = Some(warning_span(context.refusal_text(&error)?));
+            return choose_company(&context).await;
+        }
+    };
     Ok(choose_right(
         &context,
         &form,
