@@ -85,6 +85,9 @@ json_structs! {
         account_changed?: bool,
         /// The number of the invoice that it replaces or credits.
         refers_to?: String,
+        /// The ids of the later credit notes that lower it, oldest first. To mark it as paid, set
+        /// `paid_by` on the last of them, or without any on the invoice itself.
+        credit_notes?: Vec<String>,
         /// Whether `/v1/files/{invoice}` has its original, and then its name.
         file_name?: String,
         /// Those of `total`, `payable`, `due` and `iban` that its sender added after delivering it.

@@ -230,7 +230,6 @@ documents-nothing-to-pay = Allod knows of no bill to pay.
 documents-only-new = Some bills are waiting for your answer.
 documents-nothing-here = Nothing here yet.
 documents-review = Review
-documents-tag-scam = Possible scam
 documents-tag-check = To check
 documents-tag-new-sender = New sender
 documents-claims = Claims to be

@@ -230,7 +230,6 @@ documents-nothing-to-pay = Allod ne connaît aucune facture à payer.
 documents-only-new = Des factures attendent votre réponse.
 documents-nothing-here = Rien ici pour l’instant.
 documents-review = Vérifier
-documents-tag-scam = Arnaque possible
 documents-tag-check = À contrôler
 documents-tag-new-sender = Nouvel expéditeur
 documents-claims = Se présente comme

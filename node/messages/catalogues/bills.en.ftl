@@ -101,6 +101,7 @@ documents-may-be-paid = may be paid already
 documents-due-on = due { $day }
 documents-unknown-sender = Unknown sender
 documents-connected-company = A connected company
+documents-tag-scam = Possible scam
 documents-tag-reported = Scam
 documents-tag-earlier = Paid or not?
 documents-tag-to-pay = To pay

@@ -101,6 +101,7 @@ documents-may-be-paid = peut-être déjà payée
 documents-due-on = échéance le { $day }
 documents-unknown-sender = Expéditeur inconnu
 documents-connected-company = Une entreprise reliée
+documents-tag-scam = Arnaque possible
 documents-tag-reported = Arnaque
 documents-tag-earlier = Payée ou non ?
 documents-tag-to-pay = À payer

@@ -121,7 +121,7 @@ fn sum_due(invoices: &[InvoiceJson]) -> OwedSumJson {
 /// One invoice, with the numbers by which it is settled against the others of its sender.
 struct Document {
     json: InvoiceJson,
-    /// What it asks for by itself, or `None` if its amount is missing.
+    /// What it asks for after its credit notes, or `None` if its amount is missing.
     balance: Option<Decimal>,
     left: Option<Decimal>,
     is_credit: bool,
@@ -222,6 +222,82 @@ fn describe_all(mut documents: Vec<Document>) -> Vec<InvoiceJson> {
         .map(|index| find_target(&documents, index))
         .collect();
 
+    for invoice in 0..documents.len() {
+        let followers = (0..documents.len()).filter(|other| targets[*other] == Some(invoice));
+        let mut followers = Vec::from_iter(followers);
+        followers.sort_by_key(|follower| documents[*follower].arrived);
+        apply_credit_notes(&mut documents, invoice, &followers);
+    }
+    apply_corrections(&mut documents, &targets);
+
+    let known = known_accounts(&documents);
+    let invoices = documents.into_iter().map(Document::into_json);
+    invoices.map(|json| with_transfer(json, &known)).collect()
+}
+
+/// Sets credit notes off against an invoice. `followers` are the documents that refer to it, oldest
+/// first.
+///
+/// As on a computer, a mark stands on the newest document that the person saw, and says that she
+/// paid what was left then. So a credit note that came after it is owed back.
+fn apply_credit_notes(documents: &mut [Document], invoice: usize, followers: &[usize]) {
+    // A credit note that comes after a correction can't lower the invoice that was replaced.
+    let correction = followers.iter().position(|it| !documents[*it].is_credit);
+    let credits = &followers[..correction.unwrap_or(followers.len())];
+
+    // A mark on a credit note says nothing of an invoice that came later.
+    let arrived = documents[invoice].arrived;
+    let earlier_count = credits.partition_point(|it| documents[*it].arrived < arrived);
+    let (earlier, later) = credits.split_at(earlier_count);
+    for &credit in earlier {
+        set_off_credit(documents, invoice, credit);
+    }
+
+    let is_invoice_marked = documents[invoice].is_marked_paid;
+    let seen_count = match later.iter().rposition(|it| documents[*it].is_marked_paid) {
+        Some(last_marked) => last_marked + 1,
+        None if is_invoice_marked => 0,
+        None => later.len(),
+    };
+    let (seen, after_payment) = later.split_at(seen_count);
+    for &credit in seen {
+        set_off_credit(documents, invoice, credit);
+        let id = documents[credit].json.invoice.clone();
+        documents[invoice].json.credit_notes.push(id);
+    }
+
+    let is_rest_paid = seen.last().is_some_and(|last| {
+        documents[*last].is_marked_paid && documents[*last].left == Some(Decimal::ZERO)
+    });
+    if is_rest_paid && !is_invoice_marked {
+        documents[invoice].is_marked_paid = true;
+        for &credit in seen {
+            documents[credit].is_marked_paid = false;
+        }
+    }
+
+    // The correction counts what she paid, which must not be owed back as well.
+    if correction.is_some() {
+        for &credit in after_payment {
+            documents[credit].left = Some(Decimal::ZERO);
+        }
+    }
+}
+
+/// Lowers an invoice by as much of a credit note as it can take.
+fn set_off_credit(documents: &mut [Document], invoice: usize, credit: usize) {
+    let (Some(owed), Some(credited)) = (documents[invoice].left, documents[credit].left) else {
+        return;
+    };
+
+    let used = owed.min(-credited).max(Decimal::ZERO);
+    documents[invoice].balance = Some(owed - used);
+    documents[invoice].left = Some(owed - used);
+    documents[credit].left = Some(credited + used);
+}
+
+/// Marks the invoices that are replaced, and takes what was paid on them off their corrections.
+fn apply_corrections(documents: &mut [Document], targets: &[Option<usize>]) {
     for (index, target) in targets.iter().enumerate() {
         let Some(target) = *target else { continue };
         if documents[index].is_credit {
@@ -237,23 +313,6 @@ fn describe_all(mut documents: Vec<Document>) -> Vec<InvoiceJson> {
             documents[index].left = documents[index].left.map(|left| left - paid);
         }
     }
-
-    for (index, target) in targets.iter().enumerate() {
-        let Some(target) = *target else { continue };
-        let is_open = !documents[target].is_marked_paid && !documents[target].is_replaced;
-        if let (Some(credit), Some(owed)) = (documents[index].left, documents[target].left)
-            && documents[index].is_credit
-            && is_open
-        {
-            let used = owed.min(-credit).max(Decimal::ZERO);
-            documents[target].left = Some(owed - used);
-            documents[index].left = Some(credit + used);
-        }
-    }
-
-    let known = known_accounts(&documents);
-    let invoices = documents.into_iter().map(Document::into_json);
-    invoices.map(|json| with_transfer(json, &known)).collect()
 }
 
 /// The accounts on a sender's first invoice, and on those that the person has paid.
@@ -421,5 +480,48 @@ mod tests {
 
         let paid = [["2", "-30", "1", ""], ["1", "100", "", "me"]];
         assert_eq!(standing(&paid), ["Credit -30.00", "Paid 100.00"]);
+    }
+
+    #[test]
+    fn a_mark_on_a_credit_note_says_that_she_paid_what_was_left_after_it() {
+        let rest_paid = [["2", "-30", "1", "me"], ["1", "100", "", ""]];
+        assert_eq!(standing(&rest_paid), ["Settled 0.00", "Paid 70.00"]);
+
+        let between = [
+            ["4", "-5", "1", ""],
+            ["3", "-10", "1", "me"],
+            ["2", "-30", "1", ""],
+            ["1", "100", "", ""],
+        ];
+        assert_eq!(
+            standing(&between),
+            ["Credit -5.00", "Settled 0.00", "Settled 0.00", "Paid 60.00"]
+        );
+
+        let nothing_to_pay = [["2", "-130", "1", "me"], ["1", "100", "", ""]];
+        assert_eq!(standing(&nothing_to_pay), ["Paid -30.00", "Settled 0.00"]);
+    }
+
+    #[test]
+    fn a_settled_credit_note_does_not_pay_an_invoice_that_comes_later() {
+        let unpaid = [["1", "100", "", ""], ["2", "-30", "1", "me"]];
+        assert_eq!(standing(&unpaid)[0], "Due 70.00");
+
+        let paid = [["1", "100", "", "me"], ["2", "-30", "1", ""]];
+        assert_eq!(standing(&paid), ["Paid 70.00", "Settled 0.00"]);
+    }
+
+    #[test]
+    fn a_credit_note_that_precedes_a_correction_is_not_owed_back_as_well() {
+        let corrected = |invoice_mark, credit_mark| {
+            standing(&[
+                ["3", "130", "1", ""],
+                ["2", "-100", "1", credit_mark],
+                ["1", "100", "", invoice_mark],
+            ])
+        };
+        assert_eq!(corrected("", "")[..2], ["Due 130.00", "Settled 0.00"]);
+        assert_eq!(corrected("me", "")[..2], ["Due 30.00", "Settled 0.00"]);
+        assert_eq!(corrected("me", "me")[0], "Due 130.00", "she got her refund");
     }
 }

@@ -308,18 +308,22 @@ fn render_question(context: &PageContext, bill: &InvoiceJson) -> Html {
 }
 
 async fn mark_paid(context: PageContext, id: String, form: FormData) -> PageResult {
-    let record = format!("{INVOICE_KIND}/{id}");
-    if screen_of(&context, &record).await?.is_none() {
+    let bills = call_with_index(&context, ListInvoices::new()).await?.items;
+    let Some(bill) = bills.iter().find(|bill| bill.invoice == id) else {
         return Ok(not_found_screen(context).await);
-    }
+    };
+    let mark_of = |document: &str| format!("{INVOICE_KIND}/{document}/paid_by");
 
-    let mark = format!("{record}/paid_by");
     if form.has("undo") {
-        context.call_or_none(RemovePath::new(mark)).await?;
+        for document in bill.credit_notes.iter().chain([&id]) {
+            let removal = RemovePath::new(mark_of(document));
+            context.call_or_none(removal).await?;
+        }
         return Ok(context.redirect_with_success(path(&id), "invoices-is-unpaid"));
     }
 
-    let marked = SetFields::new(vec![SetItemJson::new(mark, PAID_BY_HAND)]);
+    let newest = bill.credit_notes.last().unwrap_or(&id);
+    let marked = SetFields::new(vec![SetItemJson::new(mark_of(newest), PAID_BY_HAND)]);
     context.call(marked).await?;
     Ok(context.redirect_with_success(HERE, "invoices-is-paid"))
 }

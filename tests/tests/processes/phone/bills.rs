@@ -4,7 +4,7 @@ use std::fs;
 
 use allod_harness::{control, until};
 use data_encoding::BASE64;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::{Counter, jump, shifted_clock};
 
@@ -12,8 +12,6 @@ const PDF: &[u8] = b"%PDF-1.4 six bottles %%EOF";
 
 /// Sends the shop's only customer an invoice with [`PDF`].
 fn send_invoice(counter: &Counter, number: &str, total: &str, due: &str) {
-    let customer = counter.shop.items("peer list")[0]["id"].clone();
-    let path = format!("/v1/peers/{}/invoices", customer.as_str().unwrap());
     let invoice = json!({
         "number": number,
         "issue_date": "2020-01-06",
@@ -22,6 +20,12 @@ fn send_invoice(counter: &Counter, number: &str, total: &str, due: &str) {
         "total_with_vat": total,
         "original": BASE64.encode(PDF),
     });
+    post_invoice(counter, &invoice);
+}
+
+fn post_invoice(counter: &Counter, invoice: &Value) {
+    let customer = counter.shop.items("peer list")[0]["id"].clone();
+    let path = format!("/v1/peers/{}/invoices", customer.as_str().unwrap());
     let answer = control::request(&counter.shop, "POST", &path, &invoice.to_string());
     assert_eq!(answer.status, 200, "{answer:?}");
 }
@@ -64,6 +68,41 @@ fn each_invoice_reaches_today_with_its_amount_and_she_accepts_once_and_saves_its
         todo.contains("€86.40") && !todo.contains("€12.00"),
         "{todo}"
     );
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
+fn paying_the_rest_of_a_credited_invoice_leaves_nothing_owed_and_can_be_undone() {
+    let counter = Counter::new();
+    let phone = counter.phone(0);
+    counter.lend(&phone);
+    send_invoice(&counter, "2020/1", "86.40", "2099-01-25");
+    jump(&phone, "/");
+    phone.wait_for_text("#todo", "€86.40 to pay");
+    phone.follow("#todo a[data-to^='/documents/']");
+    phone.follow("[value=yes]");
+
+    let credit_note = json!({
+        "number": "2020/2",
+        "issue_date": "2020-01-05",
+        "currency": "EUR",
+        "total_with_vat": "-20.00",
+        "preceding_invoice": "2020/1",
+    });
+    post_invoice(&counter, &credit_note);
+    phone.wait_for_text("#todo", "€66.40 to pay");
+    phone.follow("#todo a[data-to^='/documents/']");
+    phone.follow("form[action*='/paid'] button");
+    phone.wait_for_text("main .rows", "Paid");
+    let bills = phone.texts("main").remove(0);
+    assert!(
+        bills.contains("Settled") && !bills.contains("owed to you"),
+        "{bills}"
+    );
+
+    phone.follow("main .rows a");
+    phone.follow("form[action*='/paid'] button");
+    phone.wait_for_text(".figures", "€66.40");
 }
 
 #[test]
