@@ -182,8 +182,8 @@ fn load_own_checks(tx: &Tx<'_>, customer: &Relationship, kind: &Kind) -> StoreRe
     Ok(checks)
 }
 
-/// Loads the age checks that this company gave to the user. Leaves out those that the user has
-/// changed, and those that the company has since reported as erased.
+/// Loads the age checks that this company gave to the user. Leaves out the fields that the user
+/// has changed, and the checks that the company has since reported as erased.
 fn load_given_checks(tx: &Tx<'_>, company: &Relationship, kind: &Kind) -> StepResult<Vec<Check>> {
     let has_erased = |request: &Request| {
         let mut done = request.outcome.iter().flat_map(|outcome| &outcome.done);
@@ -196,21 +196,19 @@ fn load_given_checks(tx: &Tx<'_>, company: &Relationship, kind: &Kind) -> StepRe
         .max();
 
     let mut checks = Vec::new();
-    for row in record::scan_kind(tx, kind, None, READ_MAX)? {
-        let Some(check) = Check::from_row(&row) else {
-            continue;
-        };
-        if erased_at.is_some_and(|at| check.written_at <= at) {
-            continue;
+    for mut row in record::scan_kind(tx, kind, None, READ_MAX)? {
+        // An answer to a request adds fields of its own to the record.
+        let path = row.path();
+        for field in std::mem::take(&mut row.fields) {
+            let (giver, _) = gift::acceptance::field_status(tx, &path, &field.name, &field.source)?;
+            if giver == Some(company.id) {
+                row.fields.push(field);
+            }
         }
 
-        let mut is_from_company = true;
-        for field in &row.fields {
-            let (giver, _) =
-                gift::acceptance::field_status(tx, &check.record, &field.name, &field.source)?;
-            is_from_company &= giver == Some(company.id);
-        }
-        if is_from_company {
+        if let Some(check) = Check::from_row(&row)
+            && erased_at.is_none_or(|at| check.written_at > at)
+        {
             checks.push(check);
         }
     }

@@ -104,6 +104,11 @@ fn a_checked_age_changes_only_by_a_new_check() {
         || read(&mut enter(&ana), "/companies/shop").contains("checked that you are over 18");
     until("her new copy", 30, is_told);
 
+    let id = asks(&ana, &shop.node, "access");
+    shop.node.run(&format!("letter answer {id} done --yes"));
+    awaits(&ana, &id, "state", "answered");
+    assert!(is_told(), "the answer holds the result too");
+
     // The shop keeps its results, also when she wants no copies. Only an erasure removes them.
     ana.run("data gift refuse shop check");
     until("the refusal", 30, || {
