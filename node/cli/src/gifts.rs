@@ -64,7 +64,7 @@ async fn list(session: &Session, page: &PagingArgs) -> CliResult {
     Ok(())
 }
 
-fn gift_row(gift: &GiftJson) -> Row {
+pub fn gift_row(gift: &GiftJson) -> Row {
     let state = if gift.accepted {
         "gifts-state-accepted"
     } else if gift.awaits_decision() {

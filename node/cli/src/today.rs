@@ -1,11 +1,11 @@
 //! The command `today`, which shows what waits for the user, the most urgent first.
 
 use allod_api::{
-    AskJson, AskWay, BreachJson, CollectedStatementJson, ContractJson, DocumentJson, ListAsks,
-    ListBreaches, ListContracts, ListDocuments, ListPeers, ListRights, ListThreads,
-    ListUndeliveredRevocations, PeerJson, RequestJson, ShowBackups, ShowCheckout, ShowCustomerNews,
-    ShowOwed, ShowPeer, ShowStatements, ShowStatus, StatementsJson, StatusJson, ThreadJson,
-    UndeliveredPeerJson,
+    AskJson, AskWay, BreachJson, CollectedStatementJson, ContractJson, DocumentJson, GiftJson,
+    INVOICE_KIND, ListAsks, ListBreaches, ListContracts, ListDocuments, ListGifts, ListPeers,
+    ListRights, ListThreads, ListUndeliveredRevocations, PeerJson, RequestJson, ShowBackups,
+    ShowCheckout, ShowCustomerNews, ShowOwed, ShowPeer, ShowStatements, ShowStatus, StatementsJson,
+    StatusJson, ThreadJson, UndeliveredPeerJson,
 };
 use allod_messages::{
     insights::figures::{CONTRACT_NEAR_DAYS, days_until},
@@ -16,7 +16,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::{
-    asks, bills, breaches, insights, node,
+    asks, bills, breaches, gifts, insights, node,
     peers::{descriptions::print_undelivered_revocation, doubts::print_doubts},
     rights,
     terminal::{
@@ -44,6 +44,8 @@ pub struct TodayJson {
     /// The bills that are in no total until the person has looked at them, and the mails and files
     /// that may hold a bill which Allod couldn't read.
     bills_to_check: Vec<DocumentJson>,
+    /// The companies that have sent bills, which count once the person has accepted them.
+    offered_bills: Vec<GiftJson>,
     requests: Vec<AskJson>,
     letters: Vec<RequestJson>,
     messages: Vec<ThreadJson>,
@@ -83,6 +85,10 @@ pub async fn today(session: &Session, _: NoArgs) -> CliResult {
         (
             "today-bills-to-check",
             rows(&today.bills_to_check, bills::summary_row),
+        ),
+        (
+            "today-offered-bills",
+            rows(&today.offered_bills, gifts::gift_row),
         ),
         ("today-requests", rows(&today.requests, asks::summary_row)),
         ("today-letters", rows(&today.letters, rights::request_row)),
@@ -150,6 +156,9 @@ async fn fetch(session: &Session, status: &StatusJson) -> CliResult<TodayJson> {
     let current = session.call(ListDocuments::new().current(true)).await?;
     let unread = current.items.into_iter().filter(DocumentJson::is_unread);
     today.bills_to_check.extend(unread);
+    today.offered_bills = session.call(ListGifts::new()).await?.items;
+    let is_offered_bill = |gift: &GiftJson| gift.kind == INVOICE_KIND && gift.awaits_decision();
+    today.offered_bills.retain(is_offered_bill);
     today.contracts = session.call(ListContracts::new()).await?.items;
     today.contracts.retain(needs_decision_soon);
     Ok(today)

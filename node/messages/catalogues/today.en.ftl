@@ -2,6 +2,7 @@
 
 today-bills = Bills to pay (allod bill show ID):
 today-bills-to-check = To check, and not in your total (allod bill show ID):
+today-offered-bills = Companies whose bills you haven’t accepted yet (allod data gift list):
 today-requests = Requests for your details (allod request show ID):
 today-letters = Customers’ requests to answer (allod letter show ID):
 today-messages = Messages to answer (allod message list NAME):
