@@ -222,7 +222,7 @@ check-in-terms-answered = Nothing is lent yet. { $peer } has replied to your ter
 check-in-unanswered = { $peer } hasn’t answered for over three days, but may still receive what you sent. If it has a new code, scan that one.
 check-in-given-back = { $peer } didn’t accept this. It may have withdrawn the code.
 check-in-receipt = Show this at the counter: No. { $number }
-check-in-lacks = { $peer } also asks for { $selectors }. To lend that, run the same command with --lend.
+check-in-lacks = { $peer } also asks for { $selectors }. To lend that, run allod peer accept --lend with the same code.
 check-in-no-value = Nothing was lent, because you haven’t filled in { $missing }.
     .try = allod set PATH=VALUE, or scan the code on the page: allod open
 check-in-terms-differ = Nothing was lent, because { $peer } has different terms from yours.
@@ -237,7 +237,7 @@ help-peer-accept-address = At a web shop’s checkout: the saved address that th
 accept-address-only-for-order = --address is only for a web shop’s checkout. Nothing was sent.
     .try = the same command without it
 accept-order-needs-lend = This is the checkout of { $site }, which needs an address for your order. Nothing was sent.
-    .try = the same command with --lend
+    .try = allod peer accept --lend with the same link
 accept-order-ask = Send this order to { $address }?
 accept-order-reads = { $peer } reads the address for the label, until { $day }.
 accept-order-also = { $peer } also gets { $things }.

@@ -222,7 +222,7 @@ check-in-terms-answered = Rien n’est encore prêté. { $peer } a répondu à v
 check-in-unanswered = { $peer } n’a pas répondu depuis plus de trois jours, mais peut encore recevoir votre envoi. S’il existe un nouveau code, scannez-le.
 check-in-given-back = { $peer } n’a pas accepté. Ce code a peut-être été retiré.
 check-in-receipt = À montrer au comptoir : n° { $number }
-check-in-lacks = { $peer } demande aussi { $selectors }. Pour le prêter, relancez la commande avec --lend.
+check-in-lacks = { $peer } demande aussi { $selectors }. Pour le prêter, lancez allod peer accept --lend avec le même code.
 check-in-no-value = Rien n’a été prêté, car vous n’avez pas renseigné { $missing }.
     .try = allod set CHEMIN=VALEUR, ou scannez le code sur la page : allod open
 check-in-terms-differ = Rien n’a été prêté, car les conditions de { $peer } diffèrent des vôtres.
@@ -237,7 +237,7 @@ help-peer-accept-address = Pour une commande en ligne : l’adresse enregistrée
 accept-address-only-for-order = --address ne sert que pour une commande en ligne. Rien n’a été envoyé.
     .try = la même commande sans cette option
 accept-order-needs-lend = C’est la page de commande de { $site }, qui a besoin d’une adresse. Rien n’a été envoyé.
-    .try = relancer avec --lend
+    .try = allod peer accept --lend avec le même lien
 accept-order-ask = Envoyer cette commande à { $address } ?
 accept-order-reads = { $peer } lit l’adresse pour l’étiquette, jusqu’au { $day }.
 accept-order-also = { $peer } reçoit aussi { $things }.
