@@ -16,6 +16,7 @@ operations! {
     GET "/v1/invoices" ListInvoices -> Items<InvoiceJson>;
 
     /// What is left to pay of the listed invoices that are due, and whose senders we have accepted.
+    /// Those with `account_changed` are left out.
     GET "/v1/invoices/owed" SumInvoices -> OwedSumJson;
 
     /// Lets what this giver gave and will give of this kind count as our own. A company takes such

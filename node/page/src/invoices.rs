@@ -69,8 +69,8 @@ pub fn state_tag(invoice: &InvoiceJson) -> Option<(Tone, Html)> {
         InvoiceState::Settled => (Tone::Good, say("documents-tag-settled")),
         InvoiceState::Replaced => (Tone::Plain, say("invoices-replaced")),
         InvoiceState::Repeated => (Tone::Ask, say("invoices-repeated")),
-        _ if !invoice.accepted => (Tone::Ask, say("invoices-not-accepted")),
         InvoiceState::Due if invoice.account_changed => (Tone::Danger, say("documents-tag-scam")),
+        _ if !invoice.accepted => (Tone::Ask, say("invoices-not-accepted")),
         InvoiceState::Due if is_past_due(invoice) => (Tone::Ask, say("documents-tag-earlier")),
         InvoiceState::Due | InvoiceState::Credit => return None,
     })

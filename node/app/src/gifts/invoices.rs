@@ -92,13 +92,14 @@ pub(super) async fn sum_invoices(api: Api, _: SumInvoices) -> Reply<OwedSumJson>
 }
 
 /// Counts the invoices of accepted senders that are due, and adds up what is left of them in each
-/// currency.
+/// currency. One that names another account may be a scam, and is left out.
 fn sum_due(invoices: &[InvoiceJson]) -> OwedSumJson {
     let mut count = 0;
     let mut by_currency = BTreeMap::<&str, Decimal>::new();
     for invoice in invoices {
         if let Some(left) = invoice.left.as_deref().and_then(parse_amount)
             && invoice.accepted
+            && !invoice.account_changed
             && invoice.state == InvoiceState::Due
         {
             *by_currency.entry(&invoice.currency).or_default() += left;
@@ -187,6 +188,25 @@ impl Document {
                 .is_none_or(|(own, others)| days_between(own, others).abs() <= REPEATED_WITHIN_DAYS)
     }
 
+    /// Where it stands among its sender's documents. A computer's bills have the same order.
+    fn position(&self) -> impl Ord {
+        let is_correction = !self.is_credit && !self.json.refers_to.is_empty();
+        (
+            self.arrived,
+            &self.json.date,
+            self.is_credit || is_correction,
+            is_correction,
+            &self.json.number,
+        )
+    }
+
+    /// Whether it credits the whole of `invoice` only so that `correction` can take its place.
+    fn cancels(&self, invoice: &Self, correction: &Self) -> bool {
+        self.is_credit
+            && self.balance.map(|balance| -balance) == invoice.balance
+            && self.json.date <= correction.json.date
+    }
+
     fn into_json(self) -> InvoiceJson {
         let state = match self.left {
             _ if self.is_replaced => InvoiceState::Replaced,
@@ -218,14 +238,13 @@ fn describe_all(mut documents: Vec<Document>) -> Vec<InvoiceJson> {
         documents[index].is_repeated = is_repeated;
     }
 
-    let targets: Vec<Option<usize>> = (0..documents.len())
-        .map(|index| find_target(&documents, index))
-        .collect();
+    let mut oldest_first = Vec::from_iter(0..documents.len());
+    oldest_first.sort_by_key(|index| documents[*index].position());
+    let targets = find_targets(&documents, &oldest_first);
 
     for invoice in 0..documents.len() {
-        let followers = (0..documents.len()).filter(|other| targets[*other] == Some(invoice));
-        let mut followers = Vec::from_iter(followers);
-        followers.sort_by_key(|follower| documents[*follower].arrived);
+        let mut followers = oldest_first.clone();
+        followers.retain(|other| targets[*other] == Some(invoice));
         apply_credit_notes(&mut documents, invoice, &followers);
     }
     apply_corrections(&mut documents, &targets);
@@ -241,13 +260,12 @@ fn describe_all(mut documents: Vec<Document>) -> Vec<InvoiceJson> {
 /// As on a computer, a mark stands on the newest document that the person saw, and says that she
 /// paid what was left then. So a credit note that came after it is owed back.
 fn apply_credit_notes(documents: &mut [Document], invoice: usize, followers: &[usize]) {
-    // A credit note that comes after a correction can't lower the invoice that was replaced.
-    let correction = followers.iter().position(|it| !documents[*it].is_credit);
-    let credits = &followers[..correction.unwrap_or(followers.len())];
+    let (credits, corrections): (Vec<usize>, Vec<usize>) =
+        followers.iter().partition(|it| documents[**it].is_credit);
 
     // A mark on a credit note says nothing of an invoice that came later.
-    let arrived = documents[invoice].arrived;
-    let earlier_count = credits.partition_point(|it| documents[*it].arrived < arrived);
+    let is_earlier = |credit: &usize| documents[*credit].position() < documents[invoice].position();
+    let earlier_count = credits.partition_point(is_earlier);
     let (earlier, later) = credits.split_at(earlier_count);
     for &credit in earlier {
         set_off_credit(documents, invoice, credit);
@@ -277,7 +295,7 @@ fn apply_credit_notes(documents: &mut [Document], invoice: usize, followers: &[u
     }
 
     // The correction counts what she paid, which must not be owed back as well.
-    if correction.is_some() {
+    if !corrections.is_empty() {
         for &credit in after_payment {
             documents[credit].left = Some(Decimal::ZERO);
         }
@@ -347,8 +365,36 @@ fn with_transfer(mut invoice: InvoiceJson, known: &[Account]) -> InvoiceJson {
     invoice
 }
 
-/// The index of the invoice that the one at `index` replaces or credits.
-fn find_target(documents: &[Document], index: usize) -> Option<usize> {
+/// For each document, the index of the invoice that it replaces or credits. If it names one that
+/// was replaced already, it concerns the newest correction.
+fn find_targets(documents: &[Document], oldest_first: &[usize]) -> Vec<Option<usize>> {
+    let mut targets = vec![None; documents.len()];
+    let mut corrections: Vec<Option<usize>> = vec![None; documents.len()];
+    for &index in oldest_first {
+        let Some(named) = find_named(documents, index) else {
+            continue;
+        };
+
+        let next_version = |invoice: &usize| {
+            let correction = corrections[*invoice]?;
+            let is_cancelled =
+                documents[index].cancels(&documents[*invoice], &documents[correction]);
+            (correction != index && !is_cancelled).then_some(correction)
+        };
+        // A sender could make its corrections refer to each other in a circle.
+        let versions = std::iter::successors(Some(named), next_version).take(documents.len());
+        let target = versions.last().unwrap_or(named);
+
+        targets[index] = Some(target);
+        if !documents[index].is_credit {
+            corrections[target] = Some(index);
+        }
+    }
+    targets
+}
+
+/// The index of the invoice whose number the document at `index` refers to.
+fn find_named(documents: &[Document], index: usize) -> Option<usize> {
     let own = &documents[index].json;
     if documents[index].is_repeated || own.refers_to.is_empty() || own.refers_to == own.number {
         return None;
@@ -500,6 +546,33 @@ mod tests {
 
         let nothing_to_pay = [["2", "-130", "1", "me"], ["1", "100", "", ""]];
         assert_eq!(standing(&nothing_to_pay), ["Paid -30.00", "Settled 0.00"]);
+    }
+
+    #[test]
+    fn what_names_a_replaced_invoice_concerns_its_correction_unless_it_cancels_that_invoice() {
+        let followed_by = |total| {
+            standing(&[
+                ["3", total, "1", ""],
+                ["2", "550", "1", ""],
+                ["1", "500", "", ""],
+            ])
+        };
+        assert_eq!(followed_by("-50")[..2], ["Settled 0.00", "Due 500.00"]);
+        assert_eq!(followed_by("-500")[..2], ["Settled 0.00", "Due 550.00"]);
+        assert_eq!(followed_by("560")[..2], ["Due 560.00", "Replaced 550.00"]);
+    }
+
+    #[test]
+    fn an_invoice_that_names_another_account_is_in_no_total() {
+        let due = |account_changed| InvoiceJson {
+            accepted: true,
+            state: InvoiceState::Due,
+            left: Some("20.00".to_owned()),
+            account_changed,
+            ..InvoiceJson::default()
+        };
+        let owed = sum_due(&[due(false), due(true)]);
+        assert_eq!((owed.count, owed.amounts[0].amount.as_str()), (1, "20.00"));
     }
 
     #[test]

@@ -27,7 +27,7 @@ use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 pub use self::{changes::Change, grouping::Joins, suggestions::suggest_joins};
-use super::document::{BILL, CREDIT_NOTE, Document};
+use super::document::{BILL, CREDIT_NOTE, Document, DocumentOrigin};
 
 /// The highest fixed fee of a reminder. One that adds more than this plus a fifth of the bill is
 /// about several bills.
@@ -71,9 +71,7 @@ pub struct ReminderSum {
 impl Debt {
     /// Sums up one or more documents. `joins` tells which of them the person added.
     fn from_documents(mut documents: Vec<Document>, joins: &Joins) -> Self {
-        documents.sort_by_cached_key(|document| {
-            (document.day(), is_follow_up(document), document.received)
-        });
+        documents.sort_by_cached_key(Position::of);
         let main = find_main(&documents, joins);
         let owed = sum_owed(main, &documents);
         let reminders = documents
@@ -188,6 +186,59 @@ pub fn is_plausible_fee(fee: Decimal, owed: Decimal) -> bool {
         && fee <= Decimal::from(FEE_MAX) + owed / Decimal::from(5)
 }
 
+/// Where a document stands among those of its debt, the oldest first.
+///
+/// A shop's node delivers its documents in order, so they go by their arrival. A phone has the same
+/// order, and so a mark that she has paid means the same on both.
+#[derive(Default, PartialEq, Eq, PartialOrd, Ord)]
+struct Position {
+    day: Option<Date>,
+    /// Only a shop's documents have it.
+    delivery: Option<(jiff::Timestamp, Option<Date>)>,
+    is_follow_up: bool,
+    received: Option<jiff::Timestamp>,
+    /// Of a shop's documents that came at once, the corrections are last, and then the number decides.
+    tie: (bool, String),
+}
+
+impl Position {
+    fn of(document: &Document) -> Self {
+        let dated = Self {
+            day: document.day(),
+            is_follow_up: is_follow_up(document),
+            received: document.received,
+            ..Self::default()
+        };
+        let (DocumentOrigin::Shop(_), Some(received)) = (&document.origin, document.received)
+        else {
+            return dated;
+        };
+
+        Self {
+            day: document.received_on(),
+            delivery: Some((received, document.date)),
+            tie: (is_correction(document), document.reference.clone()),
+            ..dated
+        }
+    }
+
+    /// Like [`Self::of`], but of documents that no shop delivered it tells only the day.
+    fn of_version(document: &Document) -> Self {
+        let position = Self::of(document);
+        if position.delivery.is_some() {
+            return position;
+        }
+        Self {
+            day: position.day,
+            ..Self::default()
+        }
+    }
+}
+
+fn is_correction(document: &Document) -> bool {
+    document.subtype == Some(Subtype::Correction)
+}
+
 /// How much a document's word counts in its debt, the least first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Authority {
@@ -214,13 +265,21 @@ impl Authority {
 
 /// Finds the document that states the debt. Of equal ones it is the first.
 fn find_main<'d>(documents: &'d [Document], joins: &Joins) -> &'d Document {
+    let corrections = documents.iter().filter(|document| is_correction(document));
+    let replaced: HashSet<&str> = corrections
+        .filter(|correction| !correction.refers_to.is_empty())
+        .filter(|correction| correction.refers_to != correction.reference)
+        .map(|correction| correction.refers_to.as_str())
+        .collect();
+
     let rank = |document: &&Document| {
         let authority = Authority::of(document);
         // A copy that the person joined to a bill does not replace it.
         let may_replace = authority == Authority::Correction || !joins.is_joined(document);
         // A newer version replaces an older one. Of reminders, the first has no fee yet.
         let version = if authority > Authority::Reminder {
-            document.day()
+            let is_current = !replaced.contains(document.reference.as_str());
+            Some((is_current, Position::of_version(document)))
         } else {
             None
         };
@@ -236,7 +295,8 @@ fn find_main<'d>(documents: &'d [Document], joins: &Joins) -> &'d Document {
 fn sum_owed(main: &Document, documents: &[Document]) -> Option<Decimal> {
     // Credit notes of one amount and day are copies, unless they state different numbers.
     let mut numbers_by_credit = HashMap::<_, HashSet<String>>::new();
-    for credit in documents.iter().filter(|other| lowers(other, main)) {
+    let credits = documents.iter();
+    for credit in credits.filter(|other| lowers(other, main, documents)) {
         let amount = credit.amount.unwrap_or_default().abs();
         let numbers = numbers_by_credit.entry((amount, credit.day())).or_default();
         if !credit.reference.is_empty() && !credit.is_guessed("reference") {
@@ -252,17 +312,26 @@ fn sum_owed(main: &Document, documents: &[Document]) -> Option<Decimal> {
 }
 
 /// Whether a document is a credit note that lowers the main one.
-fn lowers(credit: &Document, main: &Document) -> bool {
+fn lowers(credit: &Document, main: &Document, documents: &[Document]) -> bool {
     if credit.category != CREDIT_NOTE || main.category != BILL {
         return false;
     }
 
-    // A correction is often preceded by a credit note for the whole of the invoice that it
-    // replaces.
-    let is_for_replaced_invoice = main.subtype == Some(Subtype::Correction)
-        && credit.day() <= main.day()
-        && compact_reference(&credit.refers_to) != compact_reference(&main.reference);
-    !is_for_replaced_invoice
+    if !is_correction(main)
+        || compact_reference(&credit.refers_to) == compact_reference(&main.reference)
+    {
+        return true;
+    }
+
+    // A correction states the debt anew. It often comes with a credit note for the whole of the
+    // invoice that it replaces.
+    let is_credited_in_full = |invoice: &Document| {
+        invoice.reference == credit.refers_to
+            && invoice.balance() == credit.amount.map(|it| it.abs())
+    };
+    let is_earlier = Position::of_version(credit) <= Position::of_version(main);
+    let cancels = || credit.day() <= main.day() && documents.iter().any(is_credited_in_full);
+    !is_earlier && !cancels()
 }
 
 /// What was owed when the person last marked a document as paid. Later ones still count.
@@ -340,6 +409,6 @@ fn take_due_day(bill: &mut Document, source: &Document) {
 }
 
 fn find_first_day(bill: &Document, documents: &[Document]) -> Option<Date> {
-    let first_dated = documents.iter().find_map(Document::day);
+    let first_dated = documents.iter().filter_map(Document::day).min();
     first_dated.or_else(|| bill.due.into_iter().chain(bill.stored_on()).min())
 }

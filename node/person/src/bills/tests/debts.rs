@@ -365,3 +365,59 @@ fn a_shops_invoice_never_replaces_one_with_a_similar_number() {
         1
     );
 }
+
+/// What is left of the debts of a shop's documents, which all bear one date. Each is given as its
+/// number, total, `refers_to` and `paid_by`, and they came a second apart or all at once.
+fn left_at_shop(delivered: &[(&str, i64, &str, &str)]) -> [Vec<i64>; 2] {
+    [1, 0].map(|seconds_apart| {
+        let mut documents = Vec::new();
+        for (place, &(number, total, refers_to, paid_by)) in (0..).zip(delivered) {
+            let is_correction = total > 0 && !refers_to.is_empty();
+            let base = later(0, total, is_correction.then_some(Subtype::Correction));
+            let delay = jiff::SignedDuration::from_secs(place * seconds_apart);
+            documents.push(Document {
+                id: number.to_owned(),
+                origin: DocumentOrigin::Shop("shop".to_owned()),
+                received: base.received.map(|received| received + delay),
+                reference: number.to_owned(),
+                refers_to: refers_to.to_owned(),
+                paid_by: paid_by.to_owned(),
+                ..base
+            });
+        }
+        left(&documents, &[], &Joins::default())
+    })
+}
+
+#[test]
+fn a_shops_last_correction_of_a_day_states_the_debt() {
+    let chain = [
+        ("F-8", 100, "", ""),
+        ("F-9", 120, "F-8", ""),
+        ("F-10", 80, "F-9", ""),
+    ];
+    assert_eq!(left_at_shop(&chain), [[80], [80]]);
+
+    let paid_between = [
+        ("F-1", 200, "", "me"),
+        ("F-2", 250, "F-1", "me"),
+        ("F-3", 300, "F-1", ""),
+    ];
+    assert_eq!(left_at_shop(&paid_between), [[50], [50]]);
+}
+
+#[test]
+fn a_shops_credit_notes_count_in_the_order_in_which_they_came() {
+    let credit_first = [("F-2", -60, "F-1", ""), ("F-1", 600, "", "me")];
+    assert_eq!(left_at_shop(&credit_first)[0], [0]);
+
+    let after_correction = |total| {
+        left_at_shop(&[
+            ("F-1", 500, "", ""),
+            ("F-2", 550, "F-1", ""),
+            ("F-3", total, "F-1", ""),
+        ])
+    };
+    assert_eq!(after_correction(-50)[0], [500]);
+    assert_eq!(after_correction(-500), [[550], [550]]);
+}
