@@ -19,4 +19,5 @@ pub mod review;
 pub mod revision;
 pub mod scan;
 pub mod shared;
+pub mod upgraded;
 pub mod view;

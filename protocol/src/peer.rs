@@ -3,6 +3,7 @@
 
 pub mod arrival;
 pub(crate) mod backlog;
+mod before_live_keys;
 pub(crate) mod budget;
 pub mod capabilities;
 pub mod card_key;

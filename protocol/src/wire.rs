@@ -18,6 +18,7 @@ pub mod post;
 pub mod preview;
 pub mod recall;
 pub mod relayed;
+pub(crate) mod retired;
 pub mod session;
 pub mod statement;
 pub mod sweep;

@@ -287,6 +287,11 @@ impl CheckJson {
     /// Whether there is something to do. A node that was set up today passes without a backup, but
     /// needs one.
     pub fn needs_action(&self) -> bool {
-        !self.ok || self.id == "doctor-backup-none"
+        !self.ok || self.id == "doctor-backup-none" || self.is_upgrade_note()
+    }
+
+    /// Whether it names something that an upgrade could not bring over.
+    pub fn is_upgrade_note(&self) -> bool {
+        self.name == "upgrade"
     }
 }

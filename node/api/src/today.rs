@@ -1,4 +1,5 @@
-//! The items of Today that the person marked as done or put off, or was notified of.
+//! The items of Today that the person marked as done or put off, or was notified of, and what an
+//! upgrade adds to them.
 
 use crate::{DoneJson, Items};
 
@@ -23,12 +24,25 @@ operations! {
         /// Ids of 16 hexadecimal digits. The first 1,000 are stored.
         ids: Vec<String>,
     ) -> DoneJson;
+
+    /// What an upgrade in the last 30 days could not bring over.
+    GET "/v1/today/upgrade-notes" ListUpgradeNotes -> Items<UpgradeNoteJson>;
 }
 
 json_structs! {
     /// The items that the person has been notified of.
     pub struct NotifiedItemsJson {
         ids: Vec<String>,
+    }
+
+    /// Something that has to be done again after an upgrade.
+    pub struct UpgradeNoteJson {
+        /// The key of its sentence in the message catalogues, such as `upgrade-signs`.
+        id: String,
+        /// That sentence, in English.
+        detail: String,
+        /// The peer that it is about.
+        peer?: Option<String>,
     }
 
     /// An item that is done or put off.

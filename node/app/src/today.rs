@@ -1,10 +1,12 @@
-//! Routes under `/v1/today`, which remember the items that are done, put off or notified.
+//! Routes under `/v1/today`, which remember the items that are done, put off or notified, and
+//! list the notes of an upgrade.
 
 use allod_api::{
-    Day, DoneJson, HiddenItemJson, HideItem, Items, ListHiddenItems, NotifiedItemsJson,
-    SetNotifiedItems, ShowNotifiedItems,
+    Day, DoneJson, HiddenItemJson, HideItem, Items, ListHiddenItems, ListUpgradeNotes,
+    NotifiedItemsJson, SetNotifiedItems, ShowNotifiedItems, UpgradeNoteJson,
 };
 use allod_protocol::model::codec::Coded;
+use allod_upgrade::report::{ListLosses, Loss};
 use serde::{Deserialize, Serialize};
 
 use crate::server::{Api, Reply, Routes, input::bad_parameter, rows::SingletonRow};
@@ -65,9 +67,24 @@ pub fn routes() -> Routes {
             list_hidden_items,
             hide_item,
             show_notified_items,
-            set_notified_items
+            set_notified_items,
+            list_upgrade_notes
         ]
     )
+}
+
+/// Handles `GET /v1/today/upgrade-notes`.
+async fn list_upgrade_notes(api: Api, _: ListUpgradeNotes) -> Reply<Items<UpgradeNoteJson>> {
+    let note = |loss: &Loss| {
+        let (id, peer) = loss.message();
+        let (detail, _) = allod_messages::english(msg!(id, peer = peer.unwrap_or_default()));
+        UpgradeNoteJson {
+            id: id.to_owned(),
+            detail,
+            peer: peer.map(str::to_owned),
+        }
+    };
+    Ok(api.output(ListLosses).await?.iter().map(note).collect())
 }
 
 fn parse_item_id(parameter: &'static str, id: &str) -> Reply<u64> {

@@ -481,6 +481,8 @@ pub(crate) fn print_check(check: &CheckJson) -> CliResult {
     };
     let id = if !check.ok {
         "check-not-ok"
+    } else if check.is_upgrade_note() {
+        "check-note"
     } else if check.is_gap() || check.needs_action() {
         "check-absent"
     } else {

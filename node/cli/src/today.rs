@@ -3,9 +3,9 @@
 use allod_api::{
     AskJson, AskWay, BreachJson, CollectedStatementJson, ContractJson, DocumentJson, GiftJson,
     INVOICE_KIND, ListAsks, ListBreaches, ListContracts, ListDocuments, ListGifts, ListPeers,
-    ListRights, ListThreads, ListUndeliveredRevocations, PeerJson, RequestJson, ShowBackups,
-    ShowCheckout, ShowCustomerNews, ShowOwed, ShowPeer, ShowStatements, ShowStatus, StatementsJson,
-    StatusJson, ThreadJson, UndeliveredPeerJson,
+    ListRights, ListThreads, ListUndeliveredRevocations, ListUpgradeNotes, PeerJson, RequestJson,
+    ShowBackups, ShowCheckout, ShowCustomerNews, ShowOwed, ShowPeer, ShowStatements, ShowStatus,
+    StatementsJson, StatusJson, ThreadJson, UndeliveredPeerJson, UpgradeNoteJson,
 };
 use allod_messages::{
     insights::figures::{CONTRACT_NEAR_DAYS, days_until},
@@ -35,6 +35,8 @@ pub struct TodayJson {
     doubted: Vec<PeerJson>,
     undelivered_revocations: Vec<UndeliveredPeerJson>,
     breaches: Vec<BreachJson>,
+    /// What an upgrade could not bring over.
+    upgrade_notes: Vec<UpgradeNoteJson>,
     /// How far the bank statements go. The bills and contracts hold as of that day.
     statements: StatementsJson,
     /// The collected statements that wait for the person's yes.
@@ -70,6 +72,12 @@ pub async fn today(session: &Session, _: NoArgs) -> CliResult {
         )?;
     }
     today.breaches.iter().try_for_each(breaches::print_breach)?;
+    for note in &today.upgrade_notes {
+        print_with_hint(msg!(
+            &note.id,
+            peer = note.peer.as_deref().unwrap_or_default()
+        ))?;
+    }
     let has_backup_problem = print_backup_problem(session).await?;
     let needs_upload = status.kind == NodeKind::Company && print_checkout_problem(session).await?;
     let has_statement_news = print_statements(&today)?;
@@ -78,6 +86,7 @@ pub async fn today(session: &Session, _: NoArgs) -> CliResult {
         && !has_statement_news
         && today.doubted.is_empty()
         && today.undelivered_revocations.is_empty()
+        && today.upgrade_notes.is_empty()
         && today.breaches.is_empty();
 
     let sections = [
@@ -125,6 +134,7 @@ async fn fetch(session: &Session, status: &StatusJson) -> CliResult<TodayJson> {
     let open_asks = ListAsks::new().direction(AskWay::In).open(true);
     let mut today = TodayJson {
         undelivered_revocations: session.call(ListUndeliveredRevocations::new()).await?.items,
+        upgrade_notes: session.call(ListUpgradeNotes::new()).await?.items,
         requests: session.paged_listing(open_asks, &all).fetch_all().await?,
         ..TodayJson::default()
     };

@@ -25,6 +25,7 @@ use allod_protocol::{
     operations::backup::export_row,
     step::store::{KEY_MAX_BYTES, Row, StoreFault, View},
 };
+use allod_upgrade::{Unsupported, Upgrade};
 use zeroize::Zeroizing;
 
 use crate::{
@@ -43,7 +44,9 @@ const ROW_TAG: u8 = 1;
 /// The tag that precedes the final row count.
 const END_TAG: u8 = 0;
 /// The content version, which also stands for the layout of the rows. No other one is read.
-const VERSION: u32 = 11;
+const VERSION: u32 = allod_upgrade::CURRENT.backup;
+/// The last version without `gateway`.
+const VERSION_WITHOUT_GATEWAY: u32 = 4;
 
 /// The metadata that precedes the rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -371,6 +374,7 @@ impl<R: Read> ClosedBackup<R> {
             next_length: None,
             last_key: Vec::new(),
             row_count: 0,
+            upgrade: Upgrade::default(),
         };
 
         let about = rows.read_metadata()?;
@@ -399,6 +403,8 @@ pub struct RowReader<R> {
     next_length: Option<Vec<u8>>,
     last_key: Vec<u8>,
     row_count: u64,
+    /// What its rows have to go through.
+    pub(crate) upgrade: Upgrade,
 }
 
 impl<R: Read> RowReader<R> {
@@ -441,14 +447,12 @@ impl<R: Read> RowReader<R> {
 
     fn read_metadata(&mut self) -> Result<BackupMetadata, ReadError> {
         let version = u32::from_le_bytes(self.read_array()?);
-        if version > VERSION {
-            return Err(ReadError::Newer {
+        self.upgrade = Upgrade::of_backup(version).map_err(|unsupported| match unsupported {
+            Unsupported::Newer => ReadError::Newer {
                 version: version.into(),
-            });
-        }
-        if version < VERSION {
-            return Err(ReadError::Older);
-        }
+            },
+            Unsupported::Older => ReadError::Older,
+        })?;
 
         Ok(BackupMetadata {
             created_at: Timestamp::from_millis(u64::from_le_bytes(self.read_array()?)),
@@ -469,7 +473,11 @@ impl<R: Read> RowReader<R> {
             peers: u64::from_le_bytes(self.read_array()?),
             listen: self.read_addresses()?,
             announce: self.read_addresses()?,
-            gateway: self.read_text(CONFIG_MAX_BYTES as usize)?,
+            gateway: if version > VERSION_WITHOUT_GATEWAY {
+                self.read_text(CONFIG_MAX_BYTES as usize)?
+            } else {
+                String::new()
+            },
         })
     }
 
@@ -681,8 +689,8 @@ mod tests {
     }
 
     #[test]
-    fn a_backup_of_an_earlier_version_is_refused_as_older() {
-        for version in 1..VERSION {
+    fn a_backup_of_a_version_that_no_step_reads_is_refused_as_older() {
+        for version in (1..VERSION).filter(|version| ![4, 5].contains(version)) {
             let (vault, phrase) = Vault::create(Protection::None, &mut rng());
             let rng = &mut rng();
             let (sealer, out) = BackupSealer::begin(vault.backup_key(), rng);

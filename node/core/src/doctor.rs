@@ -1,6 +1,7 @@
 //! The result of one check of `doctor`.
 
 use allod_protocol::{model::refusal::Fact, step::command::VerifiedView};
+use allod_upgrade::report::Loss;
 
 use crate::failure::Failure;
 
@@ -53,6 +54,12 @@ impl Check {
                 .with_number("entries", entries)
                 .with_number("gaps", damaged)
         }
+    }
+
+    /// Names something that an upgrade could not bring over. It passes, since it goes away by itself.
+    pub fn from_loss(loss: &Loss) -> Self {
+        let (id, peer) = loss.message();
+        Self::passed("upgrade", id).with_text("peer", peer.unwrap_or_default())
     }
 
     /// Adds a named text, which the check's message can quote.

@@ -320,7 +320,7 @@ fn parse_listed(file: &Value) -> ListedAddresses {
         .flatten()
         .map(parse_strings)
         .collect();
-    let counter = file["relays"]
+    let counter = named_either(file, "relays", "markets")
         .as_array()
         .into_iter()
         .flatten()
@@ -333,11 +333,16 @@ fn parse_listed(file: &Value) -> ListedAddresses {
     }
 }
 
+/// A member of an object. A company with an earlier program publishes it under its `former` name.
+fn named_either<'a>(object: &'a Value, name: &str, former: &str) -> &'a Value {
+    object.get(name).unwrap_or(&object[former])
+}
+
 fn parse_mailbox_address(item: &Value) -> Option<MailboxAddress> {
-    let relay = RelayUrl::parse(item["relay"].as_str()?)?;
+    let relay = RelayUrl::parse(named_either(item, "relay", "market").as_str()?)?;
     Some(MailboxAddress {
         relay,
-        name: MailboxName(from_hex(item["mailbox"].as_str()?)?),
+        name: MailboxName(from_hex(named_either(item, "mailbox", "box").as_str()?)?),
     })
 }
 

@@ -12,6 +12,7 @@ use allod_protocol::{
     model::refusal::{Code, Fact, Refusal},
     step::store::StoreFault,
 };
+use allod_upgrade::{Unsupported, UpgradeError};
 
 pub use self::faults::{PassphraseFault, SecretFault, TlsFault, UnknownOutcomeCause};
 
@@ -118,6 +119,7 @@ allod_protocol::refusals! {
     DatabaseWrongSecret { } = "node-database-wrong-secret", Locked;
     DatabaseSameSecret { } = "node-database-same-secret", Usage;
     /// A node of the company runs while the secret is to be replaced.
+    DatabaseOlder { } = "node-database-older", Conflict;
     DatabaseInUse { } = "node-database-in-use", Conflict;
     DatabaseDamaged { column: Text } = "node-database-damaged", Damaged;
     NoShard { } = "node-shard-unknown", NotFound;
@@ -509,6 +511,15 @@ allod_protocol::refusals! {
 }
 
 impl NodeRefusal {
+    /// The refusal of a home in the format with this number.
+    #[must_use]
+    pub const fn other_format(unsupported: Unsupported, version: u64) -> Self {
+        match unsupported {
+            Unsupported::Newer => Self::HomeNewer { version },
+            Unsupported::Older => Self::HomeOlder {},
+        }
+    }
+
     /// The refusal for words that are not a recovery phrase.
     #[must_use]
     pub fn bad_phrase(error: PhraseError) -> Self {
@@ -588,6 +599,15 @@ impl From<NodeRefusal> for Failure {
             code: refusal.code(),
             facts: refusal.facts(),
             table: None,
+        }
+    }
+}
+
+impl From<UpgradeError> for Failure {
+    fn from(error: UpgradeError) -> Self {
+        match error {
+            UpgradeError::Store(fault) => fault.into(),
+            UpgradeError::Older => NodeRefusal::HomeOlder {}.into(),
         }
     }
 }

@@ -5,6 +5,7 @@ use std::io::Read;
 
 use allod_crypto::{Phrase, UnlockError, Vault, VaultError};
 use allod_protocol::{
+    back_office::mirror::DatabaseName,
     model::{
         relay::{MailboxSecret, NamedBy, RelayAccess, RelayUrl},
         time::Now,
@@ -19,6 +20,7 @@ use allod_protocol::{
         tx::Tx,
     },
 };
+use allod_upgrade::{Context, UpgradeError};
 use rand_core::CryptoRng;
 
 use crate::{
@@ -81,6 +83,8 @@ pub async fn fetch_backup(
 pub struct UnlockedBackup<R> {
     pub about: BackupMetadata,
     pub vault: Vault,
+    /// As in [`Context`]. Only a company's backup needs it.
+    pub name_database: fn(&str) -> Option<DatabaseName>,
     rows: RowReader<R>,
     /// Where it came from, for error messages.
     path: String,
@@ -113,12 +117,13 @@ impl<R: Read> UnlockedBackup<R> {
         Ok(Self {
             about,
             vault,
+            name_database: |_| None,
             rows,
             path,
         })
     }
 
-    /// Copies the backup's rows into an empty `store`, begins a new log with each peer, pauses the
+    /// Copies the backup's rows into an empty `store`, upgrades them, begins a new log with each peer, pauses the
     /// grants, and deletes the `DROPPED_ROWS`. Returns what a company has to review. After a
     /// failure the store must be discarded.
     ///
@@ -138,6 +143,19 @@ impl<R: Read> UnlockedBackup<R> {
         let vault = &self.vault;
         let kind = self.about.kind.into_kind();
         let now = clock();
+        let mut context = Context {
+            vault,
+            rng,
+            now,
+            name_database: self.name_database,
+        };
+        let converted = match self.rows.upgrade.rows(store, &mut context) {
+            Ok(writes) => writes,
+            Err(UpgradeError::Store(fault)) => return Err(fault.into()),
+            Err(UpgradeError::Older) => return Err(read_failure(&self.path, ReadError::Older)),
+        };
+        store.commit(&converted)?;
+
         commit_steps(store, |view, after| {
             incarnation::prepare_page(view, vault, kind, now, rng, after)
         })?;

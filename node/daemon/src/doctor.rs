@@ -32,6 +32,7 @@ use allod_protocol::{
         store::StoreFault,
     },
 };
+use allod_upgrade::report::ListLosses;
 use itertools::Itertools;
 
 use super::node::Node;
@@ -144,6 +145,8 @@ async fn examine_serving(
     checks.extend(paths::check(known_peers, &silent_relays));
     checks.push(check_peers(peers.as_deref()));
     checks.push(check_memory());
+    let losses = node.engine.output(ListLosses).await.unwrap_or_default();
+    checks.extend(losses.iter().map(Check::from_loss));
 
     let mut checks: Vec<Check> = checks
         .into_iter()

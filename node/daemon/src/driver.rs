@@ -44,7 +44,10 @@ use allod_core::{
     lease::Lease,
     limits::{BATCH_EVENTS_MAX, ORDERS_MAX, TICKETS_MAX},
 };
-use allod_home::{clock::Clock, disk_reserve::DiskReserve, vault_file, vault_file::VaultFile};
+use allod_home::{
+    clock::Clock, disk_reserve::DiskReserve, upgrade::upgrade_folder, vault_file,
+    vault_file::VaultFile,
+};
 use allod_network::{NetworkCommand, NetworkEvent};
 use allod_platform::process;
 use allod_protocol::{
@@ -514,6 +517,14 @@ impl EngineThread {
                 // `lock`.
                 process::clear_stack();
                 return send_outcome(done, locked.map(Ok));
+            }
+            Order::Upgrade { home, vault, done } => {
+                let upgraded = match self.machine {
+                    None => upgrade_folder(&home, &mut *self.driver.store, &vault),
+                    Some(_) => Ok(()),
+                };
+                let outcome = upgraded.map(|()| Ok(*vault));
+                return send_outcome(done, outcome.map_err(ThreadExit::Upgrade));
             }
             Order::Unlock { open, done } => {
                 let opened = if self.machine.is_none() {

@@ -1,12 +1,16 @@
 //! The handle through which callers reach the engine's thread, and the orders that it carries.
 
-use std::fs::File;
+use std::{
+    fs::File,
+    path::{Path, PathBuf},
+};
 
 use allod_core::{
     failure::{Failure, NodeRefusal, UnknownOutcomeCause},
     lease::Lease,
     system::downcast_answer,
 };
+use allod_crypto::Vault;
 use allod_home::{backup::BackupFile, config::Settings};
 use allod_protocol::{
     model::refusal::Refusal,
@@ -35,6 +39,12 @@ pub enum Order {
     },
     /// Drops the engine with its keys and closes all links.
     Lock { done: Reply<()> },
+    /// Brings this data folder into the current format, unless an engine runs.
+    Upgrade {
+        home: PathBuf,
+        vault: Box<Vault>,
+        done: Reply<Vault>,
+    },
     /// Starts an engine, unless one runs.
     Unlock { open: Opener, done: Reply<()> },
     /// Drops the engine and closes all links, and then starts another with the same keys.
@@ -132,6 +142,26 @@ impl EngineHandle {
     /// If the engine's thread has ended, or fails while it locks.
     pub async fn lock(&self) -> Result<(), Failure> {
         self.try_request(|done| Order::Lock { done }).await
+    }
+
+    /// Upgrades a home with its own store if these settings are of an earlier format. It comes
+    /// before the first [`Self::unlock`], and gives the vault back for that.
+    ///
+    /// # Errors
+    /// If the upgrade fails, which ends the engine's thread.
+    pub async fn upgrade(
+        &self,
+        home: &Path,
+        settings: &Settings,
+        vault: Vault,
+    ) -> Result<Vault, Failure> {
+        if !settings.upgrade().is_needed() {
+            return Ok(vault);
+        }
+        let home = home.to_owned();
+        let vault = Box::new(vault);
+        self.try_request(|done| Order::Upgrade { home, vault, done })
+            .await
     }
 
     /// Unlocks the node, and returns when the engine runs.

@@ -139,6 +139,10 @@ impl Node {
         }
 
         let vault_fingerprint = fingerprint(&vault);
+        let vault = self
+            .engine
+            .upgrade(&self.home, &self.settings, vault)
+            .await?;
         self.engine.unlock((self.make_opener)(vault)).await?;
         self.gate
             .vault_fingerprint

@@ -1,8 +1,8 @@
 //! The settings files of a home.
 //!
 //! `init` writes `config.toml` once, and the owner may then edit it. The node maintains
-//! `ports.toml` and `outside.toml`. An unknown setting is an error. A home that a newer version
-//! wrote is refused before anything in it changes.
+//! `ports.toml` and `outside.toml`. An unknown setting is an error. Those of an earlier format are read as
+//! the upgrade will write them, and any other format is refused before anything changes.
 
 mod gateway;
 mod outside;
@@ -32,6 +32,7 @@ use allod_protocol::model::{
     limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, PETNAME_MAX_BYTES},
 };
 use allod_store::EngineName;
+use allod_upgrade::Upgrade;
 use itertools::Itertools;
 use serde::{
     Deserialize, Deserializer, Serialize,
@@ -47,7 +48,7 @@ pub const STORE: &str = "store";
 /// The name of the vault file in the home.
 pub(crate) const VAULT: &str = "vault";
 /// The home format that this program reads and writes.
-pub const FORMAT: u32 = 8;
+pub const FORMAT: u32 = allod_upgrade::CURRENT.home;
 
 /// The end of a company's settings file.
 const GATEWAY_EXAMPLE: &str = "
@@ -349,9 +350,12 @@ impl Settings {
     /// read first, so that a file of another format is not reported as invalid.
     fn parse(text: &str, path: &Path) -> Result<Self, Failure> {
         let to_refusal = |error: toml::de::Error| {
-            let line = error
-                .span()
-                .map_or(1, |span| text[..span.start].matches('\n').count() + 1);
+            let line = error.span().map_or(1, |span| {
+                text[..text.floor_char_boundary(span.start)]
+                    .matches('\n')
+                    .count()
+                    + 1
+            });
             NodeRefusal::BadSettings {
                 path: display_path(path),
                 why: format!("line {line}: {}", error.message()),
@@ -359,16 +363,32 @@ impl Settings {
         };
 
         let FormatOnly { format } = toml::from_str(text).map_err(to_refusal)?;
-        if format > FORMAT {
-            return Err(NodeRefusal::HomeNewer {
-                version: format.into(),
+        let upgrade = Upgrade::find(format, |known| known.home)
+            .map_err(|unsupported| NodeRefusal::other_format(unsupported, format.into()))?;
+        let settings = toml::from_str(&upgrade.settings(text)).map_err(to_refusal)?;
+        Ok(Self { format, ..settings })
+    }
+
+    /// What the home has to go through, until its settings are saved in the current format.
+    #[must_use]
+    pub fn upgrade(&self) -> Upgrade {
+        Upgrade::find(self.format, |known| known.home).unwrap_or_default()
+    }
+
+    /// Saves a home's settings files in the current format, once its rows have it.
+    ///
+    /// # Errors
+    /// If a file can't be read, parsed or replaced.
+    pub fn save_upgraded(home: &Path) -> Result<(), Failure> {
+        let upgrade = Self::load(home)?.upgrade();
+        // The file with the format's number comes last.
+        for path in [outside::OUTSIDE_FILE, FILE].map(|name| home.join(name)) {
+            if upgrade.is_needed() && path.exists() {
+                let text = upgrade.settings(&read_settings_file(&path).with_path(&path)?);
+                replace_file(&path, text.as_bytes()).with_path(&path)?;
             }
-            .into());
         }
-        if format < FORMAT {
-            return Err(NodeRefusal::HomeOlder {}.into());
-        }
-        Ok(toml::from_str(text).map_err(to_refusal)?)
+        Ok(())
     }
 
     /// The file as `init` writes it.

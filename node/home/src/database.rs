@@ -24,6 +24,7 @@ use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
 use crate::{
+    clock::Clock,
     config::{PostgresSettings, Settings},
     passphrase::read_secret,
 };
@@ -128,6 +129,19 @@ fn permanent_path(home: &Path, path: &Path) -> Result<PathBuf, Failure> {
 pub fn open(settings: &PostgresSettings) -> Result<Arc<Database>, Failure> {
     let (target, secret) = read_credentials(&settings.url_file, &settings.secret_file)?;
     Ok(Database::open(target, secret)?)
+}
+
+/// Like [`open`], and first upgrades a store of an earlier version.
+///
+/// # Errors
+/// As [`open`]. `NodeRefusal::DatabaseOlder` if a node of that version still runs.
+pub fn open_upgraded(settings: &PostgresSettings) -> Result<Arc<Database>, Failure> {
+    let (target, secret) = read_credentials(&settings.url_file, &settings.secret_file)?;
+    Ok(Database::open_upgraded(
+        target,
+        secret,
+        Clock::start().now(),
+    )?)
 }
 
 /// Reads both files, without connecting.

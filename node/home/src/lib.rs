@@ -47,6 +47,7 @@ pub mod relocation;
 pub mod rescue;
 pub mod restore;
 pub mod revocation_mark;
+pub mod upgrade;
 pub mod vault_file;
 
 pub use self::{

@@ -101,6 +101,7 @@ fn write_home(
     let mut store = create_store(dir, &backup.about, engine)?;
     let now = || Clock::start().now();
     let rng = &mut rng();
+    backup.name_database = allod_store::postgres::DatabaseTarget::name_of;
     let review = backup.restore_into(&mut *store, now, rng)?;
     let has_paused_loans = backup.about.kind != ConfiguredKind::Company
         && has_paused_grants(&Tx::new(&*store, &backup.vault, rng, now()))?;

@@ -4,6 +4,7 @@ lock-done = Allod is locked. To unlock it again: allod unlock
 status-due = Waiting
 check-ok = ok: { $name }: { $detail }
 check-absent = absent: { $name }: { $detail }
+check-note = note: { $name }: { $detail }
 check-not-ok = not ok: { $name }: { $detail }
 check-home = folder
 check-vault = keys

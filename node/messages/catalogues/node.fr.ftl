@@ -4,6 +4,7 @@ lock-done = Allod est verrouillé. Pour le déverrouiller de nouveau : allod unl
 status-due = En attente
 check-ok = ok : { $name } : { $detail }
 check-absent = manque : { $name } : { $detail }
+check-note = à noter : { $name } : { $detail }
 check-not-ok = à voir : { $name } : { $detail }
 check-home = dossier
 check-vault = clés

@@ -64,6 +64,7 @@ peer-state-paused = says it restored a backup
 peer-state-contested = stopped: two computers using one name
 event-restore-waits = there is news about a restore that concerns { $peer }; for details, see allod peer show NAME
 event-doubt = a second computer says it is { $peer }, or you; for details, see allod peer show NAME
+log-doubt-pause = paused or resumed lending after a restore
 log-doubt-rival = heard from a second computer using the other side’s name
 log-doubt-contested = stopped sharing, because two computers used the other side’s name
 

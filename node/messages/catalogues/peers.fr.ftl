@@ -64,6 +64,7 @@ peer-state-paused = dit avoir restauré une sauvegarde
 peer-state-contested = arrêté : deux ordinateurs sous un même nom
 event-restore-waits = il y a du nouveau sur une restauration qui concerne { $peer } ; allod peer show NOM en dit plus
 event-doubt = un deuxième ordinateur dit être { $peer }, ou vous ; allod peer show NOM en dit plus
+log-doubt-pause = a suspendu ou repris ses prêts après une restauration
 log-doubt-rival = a rencontré un deuxième ordinateur qui utilisait le nom de l’autre partie
 log-doubt-contested = a cessé de partager, car deux ordinateurs se présentaient au nom de l’autre partie
 

@@ -147,6 +147,7 @@ impl Features for Computer {
                 selling::news::news(reader).boxed(),
                 limits::news(reader).boxed(),
                 upgrade::news(reader).boxed(),
+                crate::upgrade_notes::news(reader).boxed(),
                 restore_review::news(reader).boxed(),
             ];
         }

@@ -48,6 +48,7 @@ pub mod server;
 mod terms;
 mod threads;
 mod transfer;
+mod upgrade_notes;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::computer::Computer;

@@ -136,7 +136,11 @@ fn read_records(index: &Index) -> Vec<NoteRecord> {
             path: format!("{KIND}/{}", row.id),
             texts: FIELDS.map(|field| row.short_text(field).to_owned()),
             payments: row.text("payments").to_owned(),
-            quote_request: row.short_text("quote_request").to_owned(),
+            // Notes of format 2 have it as `wish`.
+            quote_request: match row.short_text("quote_request") {
+                "" => row.short_text("wish").to_owned(),
+                id => id.to_owned(),
+            },
         };
         let has_subject = !record.payments.is_empty() || !record.quote_request.is_empty();
         if has_subject && !row.is_given() {

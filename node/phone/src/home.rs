@@ -16,9 +16,13 @@ use allod_core::{
 use allod_crypto::{Vault, XWingSecret};
 use allod_platform::rng;
 use allod_protocol::{
-    model::{codec::Coded, time::Timestamp},
+    model::{
+        codec::Coded,
+        time::{Now, Timestamp},
+    },
     step::store::{Batch, Row, Store, StoreFault, View},
 };
+use allod_upgrade::{Context, Upgrade};
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
@@ -29,8 +33,8 @@ const VAULT_KEY: [u8; 2] = [RESERVED_TABLE, b'v'];
 const ARRIVAL_KEY: [u8; 2] = [RESERVED_TABLE, b'a'];
 /// The row of the secret key to which the file of a move is sealed. No home has it.
 const MOVE_KEY: [u8; 2] = [RESERVED_TABLE, b'k'];
-/// The layout of the home's rows. An app that finds another one leaves the home alone.
-const FORMAT: u64 = 7;
+/// The layout of the home's rows. An app upgrades an earlier one, and leaves any other alone.
+const FORMAT: u64 = allod_upgrade::CURRENT.phone;
 
 /// What is known before the vault is open. Like a computer's settings, it is not sealed.
 #[derive(Clone, Serialize, Deserialize)]
@@ -114,6 +118,36 @@ impl Stored {
         Ok(stored)
     }
 
+    /// Brings a home of an earlier format into the current one, in one transaction.
+    pub async fn upgrade(&mut self, now: Now) -> Result<(), Failure> {
+        let Some((home, store)) = &mut self.home else {
+            return Ok(());
+        };
+        let mut settings = home.settings();
+        let upgrade = find_upgrade(settings.format)?;
+        if !upgrade.is_needed() {
+            return Ok(());
+        }
+
+        let vault = home.open_vault()?;
+        let writes = upgrade.rows(
+            store,
+            &mut Context {
+                vault: &vault,
+                rng: &mut rng(),
+                now,
+                name_database: |_| None,
+            },
+        )?;
+        let mut batch = writes.clone();
+        settings.format = FORMAT;
+        settings.write_to(&mut batch);
+        browser::commit(&batch).await?;
+
+        *locked(&home.settings) = settings;
+        Ok(store.commit(&writes)?)
+    }
+
     /// Stores a home with these rows, in place of a staged one and of the key for a move. With an
     /// `arrival`, it is staged itself.
     pub async fn put_home(
@@ -177,6 +211,11 @@ impl Stored {
     }
 }
 
+fn find_upgrade(format: u64) -> Result<Upgrade, NodeRefusal> {
+    Upgrade::find(format, |known| known.phone)
+        .map_err(|unsupported| NodeRefusal::other_format(unsupported, format))
+}
+
 impl Home {
     /// Returns the settings and the vault as a `Home`, with the engine's rows in a store in memory,
     /// or `None` if nothing is stored yet.
@@ -193,12 +232,8 @@ impl Home {
         let settings: serde_json::Value = settings
             .and_then(|bytes| serde_json::from_slice(&bytes).ok())
             .unwrap_or_default();
-        match settings["format"].as_u64() {
-            Some(version) if version > FORMAT => {
-                return Err(NodeRefusal::HomeNewer { version }.into());
-            }
-            Some(version) if version < FORMAT => return Err(NodeRefusal::HomeOlder {}.into()),
-            _ => {}
+        if let Some(format) = settings["format"].as_u64() {
+            find_upgrade(format)?;
         }
         let Ok(settings) = serde_json::from_slice(settings.to_string().as_bytes()) else {
             return Err(NodeRefusal::VaultDamaged {}.into());

@@ -87,6 +87,10 @@ pub async fn serve(
         |failure: Failure| Messages::of(lang).text(msg!(failure.id, ..failure.facts.into()));
 
     let mut stored = stored.map_err(explain)?;
+    stored
+        .upgrade(driver::now(Instant::now()))
+        .await
+        .map_err(explain)?;
     if let Some(arrival) = &stored.arrival
         && arrival.confirm(BROWSER).await.is_ok()
     {

@@ -38,6 +38,7 @@ use allod_protocol::{
     },
     step::command::{self, Answer, AnyCommand, AnyOutput, NodeKind},
 };
+use allod_upgrade::report::ListLosses;
 use axum::{
     Router,
     body::{Body, to_bytes},
@@ -268,7 +269,11 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     let verified = api.output(view::Verify { peer: None }).await?;
     let gaps: Vec<_> = verified.gaps.iter().map(|(id, _)| *id).collect();
     let check = Check::from_log_verification(verified.entries, &gaps);
-    Ok(allod_messages::doctor::report([check]))
+    let losses = api.output(ListLosses).await?;
+    let notes = losses.iter().map(Check::from_loss);
+    Ok(allod_messages::doctor::report(
+        [check].into_iter().chain(notes),
+    ))
 }
 
 /// Returns a full backup as a file, and stores the time as that of the last backup.

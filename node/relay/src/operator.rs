@@ -10,7 +10,7 @@ use crate::{
     limits::Allowance,
     outside::{Internet, Outside},
     refusal::{Refusal, RequestResult},
-    store::{FILE, Ledger},
+    store::{FILE, Ledger, PendingUpgrade},
 };
 
 /// Why a relay did not start or go on, or an operator's command failed.
@@ -64,6 +64,10 @@ impl Operator {
     /// [`RelayError::NoRelay`] if no relay has ever started from this home.
     pub fn open(home: &Path) -> Result<Self, RelayError> {
         reject_node_home(home)?;
+        if let Some(pending) = PendingUpgrade::find(home)? {
+            let _locked = home::Home::open(home)?;
+            pending.run(home)?;
+        }
         if !home.join(FILE).exists() {
             return Err(RelayError::NoRelay);
         }
@@ -195,7 +199,5 @@ pub(crate) fn open_ledger(
     url: Option<&RelayUrl>,
     outside: Arc<dyn Outside>,
 ) -> Result<Ledger, RelayError> {
-    Ledger::open(home, url, outside)
-        .map_err(|error| RelayError::Database(error.to_string()))?
-        .ok_or(RelayError::OtherFormat)
+    Ledger::open(home, url, outside)?.ok_or(RelayError::OtherFormat)
 }

@@ -23,7 +23,7 @@ use crate::{
     operator::{RelayError, open_ledger, reject_node_home},
     outside::Outside,
     push::{self, Signer},
-    store::{Ledger, Store},
+    store::{Ledger, PendingUpgrade, Store},
     tls::Acceptor,
 };
 
@@ -63,6 +63,9 @@ impl Relay {
             None => (None, None),
         };
 
+        if let Some(pending) = PendingUpgrade::find(dir)? {
+            pending.run(dir)?;
+        }
         let mut ledger = open_ledger(dir, Some(&config.url), Arc::clone(&outside))?;
         if ledger.url != config.url {
             return Err(RelayError::OtherUrl(ledger.url));

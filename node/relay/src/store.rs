@@ -32,6 +32,7 @@ mod slot_table;
 mod slots;
 #[cfg(test)]
 mod tests;
+mod upgrade;
 mod verified_proofs;
 mod watchers;
 
@@ -57,6 +58,7 @@ pub(crate) use self::{
     passes::Caller,
     pushes::{DuePush, PushCursor, PushOutcome},
     readers::ReaderOrder,
+    upgrade::PendingUpgrade,
     watchers::Watchers,
 };
 use crate::{

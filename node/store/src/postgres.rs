@@ -30,6 +30,7 @@ mod secret;
 mod session;
 mod shard;
 mod target;
+mod upgrade;
 
 pub use self::{
     connection::{Connection, Warnings},

@@ -24,6 +24,7 @@ use crate::{
         kind::{Draft, EntryKind},
         notice::Notice,
         relayed::RelayedMessage,
+        retired,
     },
 };
 
@@ -164,6 +165,11 @@ fn find_kind(kind: u16) -> Option<&'static KindInfo> {
 /// The history line for an entry that this program can't read. It distinguishes a known kind with
 /// an unreadable body from an unknown kind.
 fn unreadable_line(kind: u16) -> LogLine {
+    match kind {
+        retired::CHECK_IN => return LogLine::new("log-checked-in"),
+        retired::PAUSE => return LogLine::new("log-doubt-pause"),
+        _ => {}
+    }
     LogLine::new(if find_kind(kind).is_some() {
         "log-unreadable"
     } else {
@@ -245,6 +251,7 @@ pub(crate) fn dispatch(
 ) -> StepResult<Verdict> {
     match find_kind(entry.body().kind) {
         Some(known) => (known.handle)(tx, peer, entry),
+        None if retired::KINDS.contains(&entry.body().kind) => Ok(Verdict::OutOfPlace),
         None => Ok(Verdict::Unreadable),
     }
 }

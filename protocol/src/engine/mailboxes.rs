@@ -14,7 +14,7 @@ use crate::{
         relay::RelayAccess,
     },
     peer::{
-        mailboxes,
+        log, mailboxes,
         mailboxes::MailboxNeed,
         pairing::{invitation::Scanned, invitation_mailboxes},
         platform::Platform,
@@ -105,11 +105,13 @@ pub(super) fn update_mailboxes(
     }
 
     let our_relays = relays::load_ours(tx)?;
-    let has_old_mailboxes = relationship
-        .mailboxes
-        .at_former_relays(&our_relays)
-        .next()
-        .is_some();
+    let has_former_names = relationship.has_former_mailboxes(tx)?;
+    let has_old_mailboxes = has_former_names
+        || relationship
+            .mailboxes
+            .at_former_relays(&our_relays)
+            .next()
+            .is_some();
     let usage = if has_old_mailboxes && relationship.is_lending_to_us(tx)? {
         MailboxNeed::HoldingGrants
     } else if wants_contact(tx, relationship)?
@@ -123,6 +125,14 @@ pub(super) fn update_mailboxes(
     let mut mailboxes = relationship.mailboxes.clone();
     mailboxes.update_own_relays(&our_relays, usage);
     relationship.set_mailboxes(tx, mailboxes);
+
+    if has_former_names && usage != MailboxNeed::HoldingGrants {
+        let knows_new_names = !relationship.mailboxes.needs_announcing
+            && !log::load_own(tx, relationship)?.has_unacknowledged();
+        if knows_new_names || usage == MailboxNeed::Settled {
+            relationship.close_former_mailboxes(tx)?;
+        }
+    }
     Ok(())
 }
 
@@ -206,7 +216,7 @@ impl EngineState {
         update_mailboxes(tx, relationship)?;
         self.schedule_post(tx, relationship);
         reopen_mailboxes(tx, relationship, previous);
-        Ok(())
+        relationship.reopen_former_mailboxes(tx)
     }
 
     /// Whether the session that we use with a peer goes through a relay.

@@ -100,6 +100,7 @@ impl EntryHandler for Profile {
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
         peer.set_their_profile(entry.body().clone(), entry.extras(), tx.wall());
+        peer.learn_first_live_key(tx, entry.extras().get())?;
         domain::schedule_check(tx, peer)?;
         company_key::learn(tx, peer, entry.extras())?;
         card_key::learn(tx, peer, entry.extras())?;

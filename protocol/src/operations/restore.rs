@@ -297,6 +297,7 @@ fn prepare_relationship(
     if relationship.is_contested() {
         // The home whose live key we know may be a thief's.
         relationship.set_their_live(tx, None);
+        tx.delete(&Key::awaited_live_key(relationship.id));
     }
     relationship.frozen = None;
     relationship.doubts.clear();

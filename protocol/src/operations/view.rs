@@ -107,6 +107,7 @@ const LINES: LogMessages = &[
     ("doubt-we-are-paused", &["peer", "at", "words"]),
     ("doubt-we-need-words", &["peer", "words"]),
     ("doubt-we-need-a-yes", &["peer", "words"]),
+    ("log-doubt-pause", &[]),
     ("log-unreadable", &["kind"]),
     ("log-unknown", &["kind"]),
     ("verify-missing", &["peer", "log", "seq"]),

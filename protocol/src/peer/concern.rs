@@ -86,16 +86,33 @@ pub(crate) fn list_for(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Conc
         }
     }
 
-    if Capabilities::load_or_default(tx, peer.id)?
-        .reported_too_old_at
-        .is_some()
-    {
+    let capabilities = Capabilities::load_or_default(tx, peer.id)?;
+    if capabilities.reported_too_old_at.is_some() || reads_only_long_headers(tx, peer)? {
         concerns.push(Concern::Older);
     }
     if tx.has(&Key::backlog(peer.id))? {
         concerns.push(Concern::Newer);
     }
     Ok(concerns)
+}
+
+/// Whether the peer's program refuses the entries that this one writes: its newest header is a long
+/// one, and it has not taken our first short one, although we have met since we wrote that.
+fn reads_only_long_headers(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    let own = log::load_own(tx, peer)?;
+    if peer.state != PeerState::Paired || !own.has_unacknowledged() {
+        return Ok(false);
+    }
+
+    let theirs = log::load_peer(tx, peer)?;
+    let newest = log::load_header(tx, peer.id.scope(theirs.log), theirs.next_sequence - 1)?;
+    if newest.is_none_or(|header| header.long.is_none()) {
+        return Ok(false);
+    }
+    let waiting = log::load_header(tx, peer.id.scope(own.log), own.acknowledged + 1)?;
+    let body = log::load_body(tx, peer, own.log, own.acknowledged + 1)?;
+    Ok(waiting.is_some_and(|header| header.long.is_none())
+        && body.is_some_and(|body| Some(body.at) <= theirs.last_seen))
 }
 
 /// The time since the relationship's keys were last changed.

@@ -137,6 +137,7 @@ impl Relationship {
                 &self.mailboxes.own_relays,
                 &[],
             );
+            self.close_former_mailboxes(tx)?;
             tx.delete(&Key::peer_with_mailboxes(self.id));
             tx.delete(&Key::postings(self.id));
         }
@@ -145,6 +146,7 @@ impl Relationship {
         tx.delete(&Key::concerns(self.id));
         tx.delete(&Key::budgets(self.id));
         tx.delete(&Key::sweeps(self.id));
+        tx.delete(&Key::awaited_live_key(self.id));
         tx.delete(&Key::recalls(self.id));
         tx.delete(&Key::incarnation(self.id));
         tx.delete(&Key::device(self.id));

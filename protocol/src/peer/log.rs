@@ -362,7 +362,7 @@ impl<'a> EntryCipher<'a> {
         )
     }
 
-    fn open_body(&self, sealed: &[u8]) -> Result<WireBody, Misbehaviour> {
+    fn open_body(&self, header: &Header, sealed: &[u8]) -> Result<WireBody, Misbehaviour> {
         let aad = self.aad(b"body");
         let plain = open(
             &self.body_key,
@@ -372,7 +372,7 @@ impl<'a> EntryCipher<'a> {
             Padding::Padme,
         )
         .map_err(|_| Misbehaviour::Forged)?;
-        WireBody::decode(&plain).map_err(|_| Misbehaviour::Malformed)
+        WireBody::decode_under(header, &plain).map_err(|_| Misbehaviour::Malformed)
     }
 
     fn open_payload(&self, sealed: &[u8]) -> Result<Zeroizing<Vec<u8>>, Misbehaviour> {
@@ -464,6 +464,7 @@ fn append_draft(
         body_hash: sha256(&[&sealed_body]),
         body_bytes: length_u32(&sealed_body),
         payload_bytes: sealed_payload.as_deref().map_or(0, length_u32),
+        long: None,
     };
     if !header.is_within_limits() {
         return Err(Refusal::TooMuchToSay {}.into());
@@ -612,7 +613,7 @@ pub fn receive(
         peer_log.last_hash,
         &peer_log.chain,
     );
-    let wire = cipher.open_body(&entry.body)?;
+    let wire = cipher.open_body(&header, &entry.body)?;
     let receipt = acknowledgement::check_signed(tx, relationship, &peer_log, &wire.acknowledged)?;
     let payload = if entry.payload.is_empty() {
         None
@@ -674,12 +675,12 @@ pub(crate) fn open_first_entry(
     offer: &LogOffer,
     first: &WireEntry,
 ) -> Result<WireBody, Misbehaviour> {
-    first
+    let header = first
         .verify(&relationship.their_key())
         .ok_or(Misbehaviour::Forged)?;
     let chain = StoredKey::from_bytes(&offer.chain);
     let (cipher, _) = EntryCipher::derive(relationship, offer.log, 1, [0; 32], &chain);
-    cipher.open_body(&first.body)
+    cipher.open_body(&header, &first.body)
 }
 
 /// Stores the evidence of a fork: the peer's signed header that we hold at this sequence, and the
@@ -721,12 +722,12 @@ pub fn load_header(tx: &Tx<'_>, log: Scoped<LogId>, sequence: u64) -> StoreResul
     let Some(stored) = tx.get_raw(&Key::entry(log, sequence, EntryPart::Header))? else {
         return Ok(None);
     };
-    let header = stored
-        .first_chunk::<{ Header::BYTES }>()
-        .and_then(Header::from_bytes);
-    header
-        .map(Some)
-        .ok_or_else(|| StoreFault::damaged("an entry's header cannot be read"))
+    let (header, _) = Header::from_signed(&stored).ok_or_else(unreadable_header_fault)?;
+    Ok(Some(header))
+}
+
+fn unreadable_header_fault() -> StoreFault {
+    StoreFault::damaged("an entry's header cannot be read")
 }
 
 /// Reads one of our entries as it is sent, or one of the peer's as it was received.
@@ -745,11 +746,9 @@ pub fn load_wire_entry(
     let payload = tx
         .get_raw(&Key::entry(log, sequence, EntryPart::Payload))?
         .unwrap_or_default();
-    if signed.len() != Header::BYTES + 64 {
-        return Err(StoreFault::damaged("an entry's header cannot be read"));
-    }
-
-    let (header, signature) = signed.split_at(Header::BYTES);
+    let (header, signature) = signed
+        .split_last_chunk::<64>()
+        .ok_or_else(unreadable_header_fault)?;
     Ok(Some(WireEntry {
         header: header.to_vec(),
         signature: signature.to_vec(),
@@ -781,7 +780,7 @@ pub fn load_body(
     let aad = entry_aad(b"body", &relationship.tag, log, sequence, &header.previous);
     let plain = open(&key.key(), Domain::EntryBody, &aad, &sealed, Padding::Padme)
         .map_err(|_| damaged())?;
-    let wire = WireBody::decode(&plain).map_err(|_| damaged())?;
+    let wire = WireBody::decode_under(&header, &plain).map_err(|_| damaged())?;
     Ok(Some(wire))
 }
 

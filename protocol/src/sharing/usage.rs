@@ -542,7 +542,6 @@ fn store_report(
         rows.push((key, report));
     }
 
-    // This comes before the rows are stored, since missing totals are made from the stored rows.
     if direction == Direction::Given && !rows.is_empty() {
         let mut grants = GrantCache::default();
         let mut addition = TotalsUpdate::default();

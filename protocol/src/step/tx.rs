@@ -721,12 +721,7 @@ fn padding_for(key: &[u8]) -> Padding {
 
 /// Seals a row under the newest key of its bucket, with its store `key` as AAD. The result starts
 /// with the generation of the bucket's key, so that a reader knows which one to use.
-pub(crate) fn seal_row(
-    vault: &Vault,
-    key: &[u8],
-    plain: &[u8],
-    rng: &mut dyn CryptoRng,
-) -> Vec<u8> {
+pub fn seal_row(vault: &Vault, key: &[u8], plain: &[u8], rng: &mut dyn CryptoRng) -> Vec<u8> {
     let bucket = vault.bucket(Key::bucket_of(key).unwrap_or(0));
     let generation = bucket.generation().to_le_bytes();
     seal_with_prefix(

@@ -36,34 +36,59 @@ pub struct Header {
     pub body_bytes: u32,
     /// 0 if the entry never had a payload.
     pub payload_bytes: u32,
+    /// Set in the header of an earlier program. None is written, and none can be converted, since
+    /// it is signed and later entries hold its hash.
+    pub long: Option<LongHeader>,
+}
+
+/// What a header of 130 bytes has in addition. The hash stands before the payload's length.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct LongHeader {
+    version: u16,
+    /// Zeros in version 2.
+    payload_hash: Hash,
 }
 
 impl Header {
-    /// Bytes of a header.
+    /// Bytes of a header that this program writes.
     pub const BYTES: usize = 98;
+    /// Bytes of a header with a [`LongHeader`].
+    pub const LONG_BYTES: usize = 130;
     const VERSION: u16 = 2;
 
     /// The bytes that are hashed and signed.
     #[must_use]
-    pub fn to_bytes(&self) -> [u8; Self::BYTES] {
-        let mut bytes = [0; Self::BYTES];
-        bytes[0..2].copy_from_slice(&Self::VERSION.to_le_bytes());
-        bytes[2..18].copy_from_slice(self.log.as_bytes());
-        bytes[18..26].copy_from_slice(&self.sequence.to_le_bytes());
-        bytes[26..58].copy_from_slice(&self.previous);
-        bytes[58..90].copy_from_slice(&self.body_hash);
-        bytes[90..94].copy_from_slice(&self.body_bytes.to_le_bytes());
-        bytes[94..98].copy_from_slice(&self.payload_bytes.to_le_bytes());
-        bytes
+    pub fn to_bytes(&self) -> Vec<u8> {
+        let (version, payload_hash) = match &self.long {
+            Some(long) => (long.version, long.payload_hash.as_slice()),
+            None => (Self::VERSION, [].as_slice()),
+        };
+        [
+            version.to_le_bytes().as_slice(),
+            self.log.as_bytes(),
+            &self.sequence.to_le_bytes(),
+            &self.previous,
+            &self.body_hash,
+            &self.body_bytes.to_le_bytes(),
+            payload_hash,
+            &self.payload_bytes.to_le_bytes(),
+        ]
+        .concat()
     }
 
-    /// Parses a header. Returns `None` for an unknown version, a sequence of zero, or lengths over
-    /// the limit.
+    /// Parses a header. Returns `None` for an unknown length or version, a sequence of zero, or
+    /// lengths over the limit.
     #[must_use]
-    pub fn from_bytes(bytes: &[u8; Self::BYTES]) -> Option<Self> {
-        if u16::from_le_bytes(array_at(bytes, 0)) != Self::VERSION {
-            return None;
-        }
+    pub fn from_bytes(bytes: &[u8]) -> Option<Self> {
+        let version = u16::from_le_bytes(*bytes.first_chunk()?);
+        let long = match (bytes.len(), version) {
+            (Self::BYTES, Self::VERSION) => None,
+            (Self::LONG_BYTES, 1 | 2) => Some(LongHeader {
+                version,
+                payload_hash: array_at(bytes, 94),
+            }),
+            _ => return None,
+        };
 
         let header = Self {
             log: LogId::from_bytes(array_at(bytes, 2)),
@@ -71,9 +96,17 @@ impl Header {
             previous: array_at(bytes, 26),
             body_hash: array_at(bytes, 58),
             body_bytes: u32::from_le_bytes(array_at(bytes, 90)),
-            payload_bytes: u32::from_le_bytes(array_at(bytes, 94)),
+            payload_bytes: u32::from_le_bytes(*bytes.last_chunk()?),
+            long,
         };
         (header.is_within_limits() && header.sequence > 0).then_some(header)
+    }
+
+    /// Parses a header that its signature follows, as a store holds it. The signature is not checked.
+    #[must_use]
+    pub(crate) fn from_signed(bytes: &[u8]) -> Option<(Self, &[u8; 64])> {
+        let (header, signature) = bytes.split_last_chunk()?;
+        Some((Self::from_bytes(header)?, signature))
     }
 
     /// Whether body and payload together fit in [`ENTRY_MAX_BYTES`].
@@ -90,7 +123,7 @@ impl Header {
 }
 
 /// The `N` bytes of a header that start at this offset.
-fn array_at<const N: usize>(header: &[u8; Header::BYTES], offset: usize) -> [u8; N] {
+fn array_at<const N: usize>(header: &[u8], offset: usize) -> [u8; N] {
     header[offset..offset + N]
         .try_into()
         .expect("the slice has `N` bytes")
@@ -124,10 +157,9 @@ impl WireEntry {
     /// Returns the header if its signature and hashes verify. The payload may be missing.
     #[must_use]
     pub fn verify(&self, key: &VerifyKey) -> Option<Header> {
-        let bytes: &[u8; Header::BYTES] = self.header.as_slice().try_into().ok()?;
+        let header = Header::from_bytes(&self.header)?;
         let signature: &[u8; 64] = self.signature.as_slice().try_into().ok()?;
-        key.verify(ENTRY_DOMAIN, bytes, signature).ok()?;
-        let header = Header::from_bytes(bytes)?;
+        key.verify(ENTRY_DOMAIN, &self.header, signature).ok()?;
 
         let body_matches = self.body.len() == header.body_bytes as usize
             && sha256(&[&self.body]) == header.body_hash;

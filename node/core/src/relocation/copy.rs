@@ -140,6 +140,9 @@ impl<R: Read> OpenCopy<R> {
 
     fn open(input: R, key: SecretKey) -> Result<Self, ReadError> {
         let OpenBackup { about, vault, rows } = ClosedBackup::read(input)?.open_with_key(key)?;
+        if rows.upgrade.is_needed() {
+            return Err(ReadError::Older);
+        }
         let vault = Vault::read(&vault)
             .ok()
             .and_then(|file| file.unlock_unprotected().ok())

@@ -15,6 +15,8 @@ pub enum ThreadExit {
     Store(StoreFault),
     /// The vault's file could not be replaced.
     Vault(Failure),
+    /// The home could not be brought into the current format.
+    Upgrade(Failure),
     /// The node has lost its shard, or has given it up.
     Shard(ShardEnd),
     /// A step panicked, because an invariant was broken.
@@ -41,7 +43,7 @@ impl ThreadExit {
             Self::Store(StoreFault::Full) => Refusal::DiskFull {}.into(),
             Self::Store(StoreFault::Damaged { .. }) => Refusal::Damaged {}.into(),
             Self::Store(StoreFault::Io { .. }) => Refusal::StoreFailed {}.into(),
-            Self::Vault(failure) => failure.clone(),
+            Self::Vault(failure) | Self::Upgrade(failure) => failure.clone(),
             Self::Shard(ended) => ended.clone().into(),
             Self::Engine(detail) => NodeRefusal::EngineFault {
                 detail: detail.clone(),

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use super::read_settings_file;
 
-const OUTSIDE_FILE: &str = "outside.toml";
+pub(super) const OUTSIDE_FILE: &str = "outside.toml";
 
 /// The content of the file. Times are milliseconds since 1970.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -47,6 +47,7 @@ use crate::{
     config::{self, PostgresSettings, Settings},
     disk_reserve,
     init::{self, STORE},
+    upgrade::upgrade_folder,
     vault_file::{self, VaultFile, VaultSecret, set_passphrase},
 };
 
@@ -172,6 +173,7 @@ impl Move {
             IfMissing::Create
         };
         let mut local = self.open_store(if_missing)?;
+        upgrade_folder(dir, &mut *local, &vault)?;
         if !dir.join(MARK_FILE).exists() {
             forget_backup_folder(&mut *local)?;
         }

@@ -14,7 +14,7 @@ use allod_platform::{home::Home, rng};
 use allod_protocol::{operations::restore as incarnation, step::command::NodeKind};
 use allod_store::postgres::{Database, LeaseTiming, PostgresStore, Shard, ShardRow, ShardState};
 
-use super::{offline_shard, open, open_vault, require_own_shard};
+use super::{offline_shard, open_upgraded, open_vault, require_own_shard};
 use crate::{
     clock::{self, Clock},
     config::Settings,
@@ -43,7 +43,7 @@ impl UnservedShard {
             .postgres
             .as_ref()
             .ok_or(NodeRefusal::NotMoved {})?;
-        let database = open(postgres)?;
+        let database = open_upgraded(postgres)?;
         let number = postgres.shard;
 
         // This comes before the poll, which would stop another company's shards.

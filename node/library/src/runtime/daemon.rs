@@ -240,7 +240,10 @@ impl Daemon {
         };
         let (engine, mut engine_exit, _) = driver.start();
         let unlocked = match vault {
-            Some(vault) => engine.unlock(make_opener(vault)).await,
+            Some(vault) => match engine.upgrade(&dir, &settings, vault).await {
+                Ok(vault) => engine.unlock(make_opener(vault)).await,
+                Err(failure) => Err(failure),
+            },
             None => Ok(()),
         };
 
@@ -531,7 +534,7 @@ fn exit_failure(exit: ThreadExit) -> Failure {
         ThreadExit::Stopped => NodeRefusal::Stopping {}.into(),
         ThreadExit::Store(StoreFault::Full) => NodeRefusal::StoppedFull {}.into(),
         ThreadExit::Store(fault) => fault.into(),
-        ThreadExit::Vault(failure) => failure,
+        ThreadExit::Vault(failure) | ThreadExit::Upgrade(failure) => failure,
         ThreadExit::Shard(exit) => exit.into(),
         ThreadExit::Engine(detail) => NodeRefusal::EngineFault { detail }.into(),
         ThreadExit::Network => NodeRefusal::NetworkFailed {

@@ -5,7 +5,7 @@ use futures::FutureExt;
 use crate::{
     breaches, devices, domain,
     framework::{NewsContext, news::NewsSource},
-    gifts, pairing, peers, relay_backup, rights, rules, threads,
+    gifts, pairing, peers, relay_backup, rights, rules, threads, upgrade_notes,
 };
 
 pub fn of_lending(reader: &NewsContext) -> Vec<NewsSource<'_>> {
@@ -20,5 +20,6 @@ pub fn of_lending(reader: &NewsContext) -> Vec<NewsSource<'_>> {
         gifts::news(reader).boxed(),
         devices::news(reader).boxed(),
         relay_backup::news(reader).boxed(),
+        upgrade_notes::news(reader).boxed(),
     ]
 }

@@ -39,12 +39,12 @@ use crate::{
 
 /// The database's name in a home.
 pub(crate) const FILE: &str = "relay.sqlite";
-const FORMAT: i64 = 4;
+pub(super) const FORMAT: i64 = allod_upgrade::CURRENT.relay;
 /// How long the relay and an operator's command wait for each other.
 const BUSY_WAIT: Duration = Duration::from_secs(20);
 /// `secure_delete` overwrites what is removed, so that the file does not keep closed quote requests
 /// and old messages.
-const SETTINGS: &str =
+pub(super) const SETTINGS: &str =
     "PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;
     PRAGMA secure_delete = ON; PRAGMA cache_size = -16384; PRAGMA journal_size_limit = 16777216;
     PRAGMA temp_store = MEMORY; PRAGMA fullfsync = ON;";

@@ -7,6 +7,7 @@ use std::{
 };
 
 use allod_crypto::Zeroizing;
+use allod_upgrade::{Upgrade, UpgradeError};
 use serde::{Deserialize, Serialize};
 use tokio_postgres::Row;
 
@@ -30,6 +31,10 @@ pub enum DatabaseError {
     NoStore,
     /// Its schema has another version than this program's.
     Version { found: i32, wanted: i32 },
+    /// Its schema has an earlier version, which can be upgraded once no node runs.
+    Older,
+    /// An upgrade failed, and changed nothing.
+    Upgrade(UpgradeError),
     /// Its store was made with another secret.
     WrongSecret,
     /// It has no such shard.
@@ -175,7 +180,7 @@ impl Database {
         Ok(Arc::new(database))
     }
 
-    fn new(target: DatabaseTarget, secret: Secret) -> Self {
+    pub(super) fn new(target: DatabaseTarget, secret: Secret) -> Self {
         Self {
             session: Mutex::new(Session::new(&target)),
             target,
@@ -510,6 +515,15 @@ impl Database {
 
     /// Checks that the database has a store of this version that was created with our secret.
     fn verify(&self) -> Result<(), DatabaseError> {
+        let (_, upgrade) = self.find_upgrade()?;
+        if upgrade.is_needed() {
+            return Err(DatabaseError::Older);
+        }
+        Ok(())
+    }
+
+    /// Checks the secret, and returns the store's version with the way from it to this program's.
+    pub(super) fn find_upgrade(&self) -> Result<(i32, Upgrade), DatabaseError> {
         let has_tables: bool = self.query_one(schema::EXISTING_PARTS, &[])?.try_get(1)?;
         if !has_tables {
             return Err(DatabaseError::NoStore);
@@ -517,17 +531,14 @@ impl Database {
 
         let versions = self.session().query(schema::VERSIONS, &[])?;
         let found = versions.first().ok_or(DatabaseError::NoStore)?.try_get(0)?;
-        if found != schema::VERSION {
-            return Err(DatabaseError::Version {
-                found,
-                wanted: schema::VERSION,
-            });
-        }
+        let wanted = schema::VERSION;
+        let upgrade = Upgrade::find(found, |known| known.postgres)
+            .map_err(|_| DatabaseError::Version { found, wanted })?;
 
         let proof = self.query_one(schema::PROOF, &[])?;
         self.secret
             .open("proof", "", proof.try_get(0)?)
-            .map(drop)
+            .map(|_| (found, upgrade))
             .map_err(|_| DatabaseError::WrongSecret)
     }
 
@@ -549,13 +560,18 @@ impl Database {
         rows?.into_iter().next().ok_or(DatabaseError::NoShard)
     }
 
-    fn session(&self) -> MutexGuard<'_, Session> {
+    pub(super) fn session(&self) -> MutexGuard<'_, Session> {
         self.session.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
 /// The blinded name and the sealed value of a shared row.
-fn seal_company_row(secret: &Secret, name: &str, version: i64, value: &[u8]) -> (String, Vec<u8>) {
+pub(super) fn seal_company_row(
+    secret: &Secret,
+    name: &str,
+    version: i64,
+    value: &[u8],
+) -> (String, Vec<u8>) {
     let blinded = secret.blind(name);
     let plain = Zeroizing::new([name.as_bytes(), &[0], value].concat());
     let sealed = secret.seal("company", &format!("{blinded}/{version}"), &plain);

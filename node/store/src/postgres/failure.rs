@@ -36,6 +36,8 @@ impl From<DatabaseError> for Failure {
                 found: found.to_string(),
                 wanted: wanted.to_string(),
             },
+            DatabaseError::Older => NodeRefusal::DatabaseOlder {},
+            DatabaseError::Upgrade(error) => return error.into(),
             DatabaseError::WrongSecret => NodeRefusal::DatabaseWrongSecret {},
             DatabaseError::NoShard => NodeRefusal::NoShard {},
             DatabaseError::Damaged(column) => NodeRefusal::DatabaseDamaged {

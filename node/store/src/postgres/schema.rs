@@ -4,7 +4,7 @@
 //! row, so PostgreSQL puts them in one order. Each statement about `sealed` names one shard.
 
 /// The version of the schema, and of the rows in it, that this program writes and reads.
-pub(super) const VERSION: i32 = 5;
+pub(super) const VERSION: i32 = allod_upgrade::CURRENT.postgres;
 
 /// The shard's row changes with each commit, so its page is left mostly empty and the vault lies
 /// outside it.
@@ -150,6 +150,28 @@ pub(super) const REPLACE_SECRET: &str = "
         FROM idle, unnest($6::text[], $7::text[], $8::bytea[]) x(former, name, value) \
             WHERE c.name = x.former)
     UPDATE allod_store.format SET proof = $9 FROM idle RETURNING version";
+
+/// The statements of an upgrade, which share one transaction.
+pub(super) const UPGRADE_VERSION: &str =
+    "UPDATE allod_store.format SET version = $2 WHERE version = $1 RETURNING version";
+/// Fences the last writer of a shard, unless it has moved on from the position `$2`.
+pub(super) const UPGRADE_SHARD: &str = "
+    UPDATE allod_store.shard SET writer = NULL, notice = NULL, position = position + 1
+    WHERE shard = $1 AND position = $2 RETURNING vault";
+pub(super) const UPGRADE_READ: &str = "
+    SELECT key, value FROM allod_store.sealed WHERE shard = $1 AND key > $2 AND key < $3
+    ORDER BY key LIMIT $4";
+/// Deletes each row whose value is null, and writes the others.
+pub(super) const UPGRADE_WRITE: &str = "
+    WITH x AS (SELECT * FROM unnest($2::bytea[], $3::bytea[]) x(k, v)),
+    put AS (
+        INSERT INTO allod_store.sealed SELECT $1, k, v FROM x WHERE v IS NOT NULL
+        ON CONFLICT (shard, key) DO UPDATE SET value = excluded.value)
+    DELETE FROM allod_store.sealed WHERE ctid = ANY(ARRAY(
+        SELECT (SELECT ctid FROM allod_store.sealed WHERE shard = $1 AND key = k)
+        FROM x WHERE v IS NULL))";
+pub(super) const UPGRADE_COMPANY: &str =
+    "UPDATE allod_store.company SET name = $2, value = $3 WHERE name = $1";
 
 /// A role without `pg_monitor` sees the replicas, but not how they follow.
 pub(super) const REPLICAS: &str = "

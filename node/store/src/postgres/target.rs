@@ -209,6 +209,13 @@ impl DatabaseTarget {
         }
     }
 
+    /// The [`Self::name`] of the database at a URL, or `None` if that can't be parsed.
+    #[must_use]
+    pub fn name_of(url: &str) -> Option<DatabaseName> {
+        let target = Self::parse(&DatabaseUrl(url.to_owned())).ok()?;
+        Some(target.name())
+    }
+
     /// The time for one host to let us in.
     pub(super) fn connect_timeout(&self) -> Duration {
         *self

@@ -4,17 +4,21 @@
 //! It is the only entry that a restored side sends before it believes its peer. So it carries all
 //! that may prove who wrote it, and the mailboxes at which its writer is reached.
 
-use allod_crypto::SigningIdentity;
+use allod_crypto::{SigningIdentity, VerifyKey};
 
 use crate::{
     dispatch::capability_entries,
     model::relay::MailboxAddress,
-    peer::{incarnation::Incarnation, log, relationship::Relationship},
+    peer::{
+        incarnation::{self, Incarnation},
+        log,
+        relationship::Relationship,
+    },
     sharing::sweeps,
     step::tx::{Misbehaviour, StepResult, Tx},
     wire::{
         body::{Resumed, WireBody},
-        extras::{Extras, LiveProof, MailboxList, RestoreProof},
+        extras::{Extras, LiveKey, LiveProof, MailboxList, RestoreProof},
         header::{Acknowledged, WireEntry},
         kind::EntryKind,
         session::LogOffer,
@@ -96,7 +100,16 @@ impl FirstEntry {
         let restore_proof = extras
             .get::<RestoreProof>()
             .filter(|proof| proof.is_signed_for(&peer.tag, role, offer));
-        let is_from_live_home = match (extras.get::<LiveProof>(), peer.their_live_key()) {
+        // A backup from before live keys knows none. Only a home that was not restored sends a proof.
+        let live_key = match extras.get::<LiveKey>() {
+            Some(LiveKey(key))
+                if peer.awaits_live_key(tx)? && incarnation::awaits_peer(tx, peer)? =>
+            {
+                Some(VerifyKey::from_bytes(key))
+            }
+            _ => peer.their_live_key(),
+        };
+        let is_from_live_home = match (extras.get::<LiveProof>(), live_key) {
             (Some(proof), Some(key)) => proof.is_signed_for(&key, &peer.tag, role, logs),
             _ => false,
         };

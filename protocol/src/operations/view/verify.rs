@@ -181,19 +181,14 @@ fn check_entry(
     key: &VerifyKey,
 ) -> Option<&'static str> {
     let part_key = |part| Key::entry(relationship.id.scope(log), sequence, part);
-    // The row holds the header and its signature of 64 bytes.
-    let stored = match tx.get_raw(&part_key(EntryPart::Header)) {
-        Ok(Some(stored)) if stored.len() == Header::BYTES + 64 => stored,
-        _ => return Some("verify-missing"),
-    };
-    let (bytes, signature) = stored.split_at(Header::BYTES);
-    let bytes: &[u8; Header::BYTES] = bytes.try_into().ok()?;
-    let signature: &[u8; 64] = signature.try_into().ok()?;
-
-    let Some(header) = Header::from_bytes(bytes) else {
+    let stored = tx.get_raw(&part_key(EntryPart::Header)).ok().flatten();
+    let Some((header, signature)) = stored.as_deref().and_then(Header::from_signed) else {
         return Some("verify-missing");
     };
-    if key.verify(ENTRY_DOMAIN, bytes, signature).is_err() {
+    if key
+        .verify(ENTRY_DOMAIN, &header.to_bytes(), signature)
+        .is_err()
+    {
         return Some("verify-signature");
     }
 

@@ -72,12 +72,11 @@ pub fn check_have(
 /// Verifies a signed header that the peer presents as ours, and returns the position of its entry.
 /// `None` if we did not sign it.
 fn verify_proof(relationship: &Relationship, proof: &[u8]) -> Option<Acknowledged> {
-    let (bytes, signature) = proof.split_first_chunk::<{ Header::BYTES }>()?;
+    let (header, signature) = Header::from_signed(proof)?;
     relationship
         .my_key()
-        .verify(ENTRY_DOMAIN, bytes, signature.try_into().ok()?)
+        .verify(ENTRY_DOMAIN, &header.to_bytes(), signature)
         .ok()?;
-    let header = Header::from_bytes(bytes)?;
     Some(Acknowledged {
         log: header.log,
         sequence: header.sequence,

@@ -41,6 +41,11 @@ impl Relationship {
         mailboxes::derive_seed(self.live_seed.bytes())
     }
 
+    /// The seed of the mailboxes that we had before there were live keys.
+    pub(crate) fn former_mailbox_seed(&self) -> SecretKey {
+        mailboxes::derive_seed(self.signing_seed.bytes())
+    }
+
     /// Our live key, which no backup holds, so that its signature proves that we are the running
     /// home.
     pub(crate) fn live_identity(&self) -> SigningIdentity {

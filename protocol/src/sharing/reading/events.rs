@@ -135,6 +135,16 @@ fn emit_for_lender(
     Ok(first_end)
 }
 
+/// Schedules the [`LoanCheck`] of a lender who has readable loans and none.
+pub(crate) fn schedule_missing_check(tx: &mut Tx<'_>, lender: RelationshipId) -> StoreResult<()> {
+    if LoanCheck::find(tx, lender)?.is_none()
+        && let Some(due) = Loans::load(tx, lender, Timestamp::NEVER)?.first_end()
+    {
+        LoanCheck { due }.schedule(tx, lender);
+    }
+    Ok(())
+}
+
 /// What one peer lends us at one moment.
 #[derive(Default)]
 struct Loans {

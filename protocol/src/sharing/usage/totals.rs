@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
-use super::ReportRow;
+use super::{GrantCache, ReportRow, is_download};
 use crate::{
     model::{
         codec::Coded,
@@ -21,7 +21,7 @@ use crate::{
     peer::{case::Case, relationship::Relationship},
     sharing::{grant::Grant, suspended},
     step::{
-        command::UnusualUse,
+        command::{Direction, UnusualUse},
         store::StoreResult,
         table::Key,
         task::Task,
@@ -40,7 +40,7 @@ pub type Tallies = BTreeMap<(String, Purpose, String), u64>;
 
 /// The stored totals of one relationship. Each report about our grants updates them.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub(super) struct Totals {
+pub(crate) struct Totals {
     /// The newest month with a use, as [`month_number`] counts it.
     month: i32,
     /// The uses of that month.
@@ -119,6 +119,30 @@ impl TotalsUpdate {
 impl Totals {
     pub(super) fn load(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Self> {
         Ok(tx.get(&Key::use_totals(peer.id))?.unwrap_or_default())
+    }
+
+    /// Computes and stores the totals of a relationship that has reports and no totals.
+    pub(crate) fn rebuild_if_missing(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+        if tx.has(&Key::use_totals(peer.id))? {
+            return Ok(());
+        }
+        let mut reports = tx.scan_all::<ReportRow>(&Key::use_reports_of(peer.id))?;
+        reports.retain(|(_, report)| report.direction == Direction::Given);
+        reports.sort_by_key(|(_, report)| report.at);
+
+        let mut totals = Self::default();
+        let mut grants = GrantCache::default();
+        for (key, report) in &reports {
+            if let Some(grant) = grants.grant_of_line(tx, peer.id, &report.line)? {
+                let mut addition = TotalsUpdate::default();
+                addition.push(grant, report, is_download(key));
+                totals.add(tx, peer, report.at, addition)?;
+            }
+        }
+        if !reports.is_empty() {
+            totals.save(tx, peer);
+        }
+        Ok(())
     }
 
     /// Adds the lines of a report that is dated `at` to the totals. A report from a later month

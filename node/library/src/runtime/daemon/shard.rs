@@ -10,7 +10,11 @@ use allod_core::{
     limits::SHUTDOWN_TIMEOUT,
 };
 use allod_daemon::{LISTENING_WITHIN, Node, listen_failure, node::blocking_with_keys};
-use allod_home::{config::PostgresSettings, database, vault_file::VaultSecret};
+use allod_home::{
+    config::{PostgresSettings, Settings},
+    database,
+    vault_file::VaultSecret,
+};
 use allod_network::{NetworkCommand, StartError};
 use allod_platform::home::WithPath;
 use allod_store::postgres::{DatabaseError, LeaseTiming, Shard, WatchOutcome};
@@ -37,8 +41,9 @@ pub async fn open_shard(
             tracing::warn!("other users can read the file of the database's URL or of the secret");
         }
 
-        let database = database::open(&settings)?;
+        let database = database::open_upgraded(&settings)?;
         database::require_own_shard(&database, settings.shard, &node)?;
+        Settings::save_upgraded(&home)?;
         Ok(Shard::new(database, settings.shard, &home, LeaseTiming::default()).with_path(&home)?)
     })
     .await

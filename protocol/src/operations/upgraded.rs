@@ -1,0 +1,83 @@
+//! Derives what follows from other rows, once an upgrade has brought those into today's layouts.
+//!
+//! Everything here is done only where it is missing, so it suits data of any earlier format.
+
+use crate::{
+    peer::{
+        case::Case,
+        chosen_labels::ChosenLabels,
+        petname::{self, looks_like_customer_number},
+        relationship::Relationship,
+        subject,
+    },
+    sharing::{
+        grant::Grant, lent_address, reading::events, recalls::Recalls, usage::totals::Totals,
+    },
+    step::{
+        command::Direction,
+        job::{Job, ResealStage},
+        store::StoreResult,
+        table::{Key, Table},
+        tx::Tx,
+    },
+};
+
+/// Completes an upgraded home. It reads every relationship and every loan, and so checks them too.
+///
+/// # Errors
+/// A fault if the store fails, or a row can't be read.
+pub fn complete(tx: &mut Tx<'_>) -> StoreResult<()> {
+    restart_reseals(tx)?;
+
+    let mut addresses = Vec::new();
+    for key in tx.scan_keys(&Key::table(Table::Relationships))? {
+        let mut peer = Relationship::load(tx, key.relationship_id())?;
+        let recalls = Recalls::load_or_default(tx, peer.id)?;
+        for grant in Grant::load_all_with(tx, peer.id)? {
+            let is_unconfirmed =
+                grant.direction == Direction::Given && !grant.awaiting_purge().is_empty();
+            if is_unconfirmed && recalls.revocation_delivery(grant.id).is_none() {
+                Recalls::add_revocation(tx, &grant)?;
+            }
+            addresses.extend(grant.address);
+        }
+
+        Totals::rebuild_if_missing(tx, &peer)?;
+        events::schedule_missing_check(tx, peer.id)?;
+        rename_if_like_a_number(tx, &mut peer)?;
+    }
+
+    addresses.sort();
+    addresses.dedup();
+    lent_address::detach_removed(tx, &addresses)
+}
+
+/// A reseal counts tables by their place in the list, which differs between formats. It starts over,
+/// and passes the rows that it has done.
+fn restart_reseals(tx: &mut Tx<'_>) -> StoreResult<()> {
+    for (key, mut job) in tx.scan_all::<Job>(&Key::table(Table::Jobs))? {
+        if let Job::Reseal {
+            stage: ResealStage::Rows { table, after },
+            ..
+        } = &mut job
+        {
+            *table = 0;
+            *after = None;
+            tx.put(&key, &job);
+        }
+    }
+    Ok(())
+}
+
+/// Renames a customer who called herself like a customer number, so that she can't stand in for
+/// whoever has that number.
+fn rename_if_like_a_number(tx: &mut Tx<'_>, peer: &mut Relationship) -> StoreResult<()> {
+    if !looks_like_customer_number(&peer.petname) || !subject::is_company(tx)? {
+        return Ok(());
+    }
+    if !ChosenLabels::peers_with_label(tx, &peer.petname)?.contains(&peer.id) {
+        let name = petname::find_free_petname(tx, &peer.petname)?;
+        peer.set_petname(tx, &name);
+    }
+    Ok(())
+}
