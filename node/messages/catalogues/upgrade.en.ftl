@@ -1,7 +1,7 @@
 # What an upgrade could not bring over.
 
 check-upgrade = update
-upgrade-title = After the update
+upgrade-notes = After the update
 upgrade-signs = Your printed signs no longer work. Print new ones.
     .try = allod code list, then allod code show ID --png code.png
 upgrade-domain-file = The file on your website is out of date. Upload it again.

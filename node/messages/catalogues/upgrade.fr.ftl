@@ -1,7 +1,7 @@
 # What an upgrade could not bring over.
 
 check-upgrade = mise à jour
-upgrade-title = Après la mise à jour
+upgrade-notes = Après la mise à jour
 upgrade-signs = Vos affiches imprimées ne fonctionnent plus. Imprimez-en de nouvelles.
     .try = allod code list, puis allod code show ID --png code.png
 upgrade-domain-file = Le fichier de votre site n’est plus à jour. Publiez-le de nouveau.

@@ -15,7 +15,7 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
             _ => "/connect".to_owned(),
         };
         let peer = peer.unwrap_or_default();
-        NewsItem::new(Rank::Waits, "upgrade-title", link, msg!(&id, peer = &peer))
+        NewsItem::new(Rank::Waits, "upgrade-notes", link, msg!(&id, peer = &peer))
             .cause(format!("{id} {peer}"))
     };
     Ok(notes.items.into_iter().map(item).collect())
