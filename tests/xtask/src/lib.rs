@@ -29,7 +29,7 @@ Usage: cargo xtask TASK
   ci                Runs the tests that CI adds to `cargo test`. `.ci/tools` installs what they need.
   full [GROUP…]     Runs all other tests, or these groups of them. `.ci/tools full` installs what they need.
   list ci|GROUP     Prints the tests that CI adds, or those of a group.
-  lint              Checks the format, the width of lines, the dependencies, and clippy's lints, also for WebAssembly.
+  lint              Checks the format, the width of lines, the dependencies, clippy's lints, and new scripts.
   phone             Serves the phone's app, a relay and an invented shop on this computer, and prints the link.
   web               Builds the phone's app as static files with checksums, in target/web.
   mutants [WORD…]   Checks that the tests catch each mutant, or those with one of these words in their names.

@@ -1,5 +1,8 @@
 //! `lint` runs the checks that need no test: the format, the width of lines, the dependencies and
-//! their features, and clippy.
+//! their features, new scripts, and clippy.
+
+mod new_files;
+mod scripts;
 
 use std::{fs, ops::Range, path::Path};
 
@@ -17,6 +20,7 @@ const TEST_DATA_BYTES: usize = COLUMNS_MAX / 2;
 pub fn run() -> Done {
     shell::run(&mut cargo("fmt --all --check"))?;
     check_width()?;
+    scripts::check()?;
     features::check()?;
     if !shell::has_tool("cargo-deny") {
         return Err("cargo-deny is not installed.\ntry: cargo install --locked cargo-deny".into());
