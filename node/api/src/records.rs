@@ -121,7 +121,7 @@ json_structs! {
         r#type?: Option<String>,
         /// As `/v1/fields` gives it, or its written form as a string. Other JSON that does not fit
         /// the type is refused, and so is a list or an object inside another.
-        #[serde(alias = "text", skip_serializing_if = "Option::is_none")]
+        #[serde(skip_serializing_if = "Option::is_none")]
         value: Option<Value>,
         /// A file's content in Base64. Unless the field holds bytes, UTF-8 is read as text without
         /// its final line ending.

@@ -70,7 +70,7 @@ impl Running {
 }
 
 fn city() -> Value {
-    json!({ "items": [{ "path": "contact/me/city", "text": "Lyon" }] })
+    json!({ "items": [{ "path": "contact/me/city", "value": "Lyon" }] })
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -145,14 +145,14 @@ async fn what_is_not_well_formed_is_refused_with_its_reason() {
         (
             "POST",
             "/v1/set",
-            item(json!({ "path": "contact/me", "text": "x" })),
+            item(json!({ "path": "contact/me", "value": "x" })),
             "usage",
             "needs-field",
         ),
         (
             "POST",
             "/v1/set",
-            item(json!({ "path": "Contact/me/x", "text": "x" })),
+            item(json!({ "path": "Contact/me/x", "value": "x" })),
             "usage",
             "bad-path",
         ),
@@ -166,14 +166,14 @@ async fn what_is_not_well_formed_is_refused_with_its_reason() {
         (
             "POST",
             "/v1/set",
-            item(json!({ "path": "contact/me/x", "text": "x", "type": "number" })),
+            item(json!({ "path": "contact/me/x", "value": "x", "type": "number" })),
             "usage",
             "unknown-type",
         ),
         (
             "POST",
             "/v1/set",
-            item(json!({ "path": "contact/me/x", "text": "[[]]", "type": "list" })),
+            item(json!({ "path": "contact/me/x", "value": "[[]]", "type": "list" })),
             "invalid",
             "bad-shape",
         ),
@@ -364,7 +364,7 @@ async fn a_file_of_bytes_becomes_text_only_where_text_is_meant() {
             400,
         ),
         (
-            json!({ "path": "contact/me/x", "bytes": "", "text": "" }),
+            json!({ "path": "contact/me/x", "bytes": "", "value": "" }),
             400,
         ),
     ] {
@@ -862,7 +862,7 @@ async fn what_happened_before_a_lock_is_told_to_nobody_after_it() {
         .await;
     assert_eq!(node.call("POST", "/v1/unlock", json!({})).await.0, 200);
 
-    let later = json!({ "items": [{ "path": "note/1/text", "text": "later" }] });
+    let later = json!({ "items": [{ "path": "note/1/text", "value": "later" }] });
     assert_eq!(node.call("POST", "/v1/set", later).await.0, 200);
     let mut heard = String::new();
     while !heard.contains("note/1") {

@@ -104,7 +104,7 @@ impl Place {
         self.call(
             "POST",
             "/v1/set",
-            &json!({ "items": [{ "path": path, "text": text }] }).to_string(),
+            &json!({ "items": [{ "path": path, "value": text }] }).to_string(),
         );
     }
 

@@ -67,7 +67,7 @@ fn measure(engine: &str, binary: &Path) {
     for page in 0..FIELDS / 100 {
         let item = |number| {
             json!({ "path": format!("note/n{number}/text"), "type": "text",
-            "text": fixtures::text(number, 200) })
+            "value": fixtures::text(number, 200) })
         };
         let items: Vec<Value> = (page * 100..(page + 1) * 100).map(item).collect();
         person
@@ -149,7 +149,7 @@ fn change(engine: &str, person: &Node) {
     let api = person.api();
     let times = (0..CHANGES).map(|number| {
         let text = fixtures::text(number, 20);
-        let items = json!({ "items": [{ "path": format!("note/n{number}/text"), "type": "text", "text": text }] });
+        let items = json!({ "items": [{ "path": format!("note/n{number}/text"), "type": "text", "value": text }] });
         let start = Instant::now();
         let written = api.post("/v1/set", &items).expect("it is set");
         let took = start.elapsed().as_secs_f64();
@@ -193,7 +193,7 @@ fn columns(engine: &str, person: &Node, peer: &str) {
         let item = |number| {
             let record = fixtures::record(number);
             let text = fixtures::text(number, 20);
-            json!({ "path": format!("{record}/amount"), "type": "text", "text": text })
+            json!({ "path": format!("{record}/amount"), "type": "text", "value": text })
         };
         let items: Vec<Value> = (start..start + 500).map(item).collect();
         api.post("/v1/set", &json!({ "items": items }))
@@ -229,7 +229,7 @@ pub fn rest(engine: &str, binary: &Path) -> Comparison {
         let item = |number| {
             let record = fixtures::record(number);
             let text = fixtures::text(number, 100);
-            json!({ "path": format!("{record}/amount"), "type": "text", "text": text })
+            json!({ "path": format!("{record}/amount"), "type": "text", "value": text })
         };
         let items: Vec<Value> = (start..start + 500).map(item).collect();
         person

@@ -250,7 +250,8 @@ pub fn measure(binary: &Path) -> Figures {
     let edits = Cell::new(0);
     measure("/ after an edit", "/", &|| {
         edits.set(edits.get() + 1);
-        let item = json!({ "path": "contact/me/nickname", "text": format!("Ana {}", edits.get()) });
+        let item =
+            json!({ "path": "contact/me/nickname", "value": format!("Ana {}", edits.get()) });
         let written = api.post("/v1/set", &json!({ "items": [item] }));
         written.expect("it is set");
     });

@@ -76,7 +76,7 @@ pub fn measure(engine: EngineName, binary: &Path) -> Times {
     let [person, company] =
         ["alice", "shop"].map(|name| unreachable(binary, &dir.at(name), name, engine, &relay));
     let set = |number| {
-        let item = json!({ "path": FIELD, "type": "text", "text": fixtures::text(number, 20) });
+        let item = json!({ "path": FIELD, "type": "text", "value": fixtures::text(number, 20) });
         person
             .api()
             .post("/v1/set", &json!({ "items": [item] }))

@@ -79,7 +79,7 @@ fn filled(plan: &Plan, engine: &str, dir: &Path, disk: &Path) -> Result<(), Stri
 
     for first in (0..FIELDS).step_by(4) {
         let items: Vec<_> = (first..first + 4)
-            .map(|number| json!({ "path": field(number), "type": "text", "text": value(number) }))
+            .map(|number| json!({ "path": field(number), "type": "text", "value": value(number) }))
             .collect();
         theirs
             .post("/v1/set", &json!({ "items": items }))

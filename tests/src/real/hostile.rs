@@ -64,7 +64,7 @@ pub(super) fn lent(plan: &Plan, dir: &Path, engine: &str) -> (Node, Node, Pair) 
     alice.must_start();
     shop.must_start();
     let names = pair(&shop, &alice).expect("two running nodes pair");
-    let body = json!({ "items": [{ "path": PATH, "text": "0" }] });
+    let body = json!({ "items": [{ "path": PATH, "value": "0" }] });
     alice
         .api()
         .post("/v1/set", &body)

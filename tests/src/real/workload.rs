@@ -139,7 +139,7 @@ pub fn set(api: &Api, path: &str, content: Content, oracle: &Mutex<Oracle>) -> R
     lock().begin(path, content);
     let done = api.post(
         "/v1/set",
-        &json!({ "items": [{ "path": path, "type": "text", "text": text }] }),
+        &json!({ "items": [{ "path": path, "type": "text", "value": text }] }),
     );
     finish(done, || lock().done(path), || lock().undone(path)).map(drop)
 }

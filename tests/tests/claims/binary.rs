@@ -47,7 +47,7 @@ impl Two {
         for items in items.chunks(100) {
             let items: Vec<Value> = items
                 .iter()
-                .map(|(path, text)| json!({ "path": path, "text": text }))
+                .map(|(path, text)| json!({ "path": path, "value": text }))
                 .collect();
             self.ana
                 .api()

@@ -25,7 +25,7 @@ fn curl_at_the_control_socket() {
     };
     assert_eq!(parsed(curl(&["http://allod/v1/status"]))["name"], "alice");
 
-    let body = r#"{"items":[{"path":"contact/me/city","text":"Lyon"}]}"#;
+    let body = r#"{"items":[{"path":"contact/me/city","value":"Lyon"}]}"#;
     let set = parsed(curl(&[
         "-H",
         "content-type: application/json",

@@ -138,7 +138,7 @@ async fn pair(inviter: &Running, scanner: &Running, names: (&str, &str)) {
 async fn a_customer_is_never_listed_beside_his_own_card_even_if_the_shop_restarts_while_he_pairs() {
     let shop = Running::of_kind(NodeKind::Company).await;
     let ben = Running::new().await;
-    let card = json!({ "items": [{ "path": "contact/ben/customer_number", "text": "0042" }] });
+    let card = json!({ "items": [{ "path": "contact/ben/customer_number", "value": "0042" }] });
     shop.done("POST", "/v1/set", card).await;
 
     let invitation = json!({ "account": "0042" });
@@ -173,7 +173,7 @@ async fn what_is_lent_is_read_until_it_is_taken_back_and_all_of_it_survives_rest
         .done(
             "POST",
             "/v1/set",
-            json!({ "items": [{ "path": "contact/me/city", "text": "Paris" }] }),
+            json!({ "items": [{ "path": "contact/me/city", "value": "Paris" }] }),
         )
         .await;
     let grant = json!({ "peer": "shop", "selectors": ["contact/me/city"], "purpose": "delivery" });
@@ -195,7 +195,7 @@ async fn what_is_lent_is_read_until_it_is_taken_back_and_all_of_it_survives_rest
         .done(
             "POST",
             "/v1/set",
-            json!({ "items": [{ "path": "contact/me/city", "text": "Lyon" }] }),
+            json!({ "items": [{ "path": "contact/me/city", "value": "Lyon" }] }),
         )
         .await;
     alice.done("POST", "/v1/sync", json!({})).await;
@@ -253,7 +253,7 @@ async fn a_locked_node_forgets_nothing_and_its_peer_finds_it_again() {
 async fn a_removed_record_is_gone_from_the_node_and_the_vault_still_opens() {
     let alice = Running::new().await;
     let items: Vec<_> = (0..20)
-        .map(|n| json!({ "path": format!("note/{n}/text"), "text": "a secret" }))
+        .map(|n| json!({ "path": format!("note/{n}/text"), "value": "a secret" }))
         .collect();
     alice
         .done("POST", "/v1/set", json!({ "items": items }))
@@ -294,7 +294,7 @@ async fn an_ask_is_shown_as_it_was_made_and_lent_until_the_day_that_the_answer_n
         .done(
             "POST",
             "/v1/set",
-            json!({ "items": [{ "path": "contact/me/city", "text": "Paris" }] }),
+            json!({ "items": [{ "path": "contact/me/city", "value": "Paris" }] }),
         )
         .await;
     let [asked, answered] =
@@ -349,7 +349,7 @@ async fn whoever_lends_is_told_of_the_last_use_and_until_when_what_was_taken_bac
             .done(
                 "POST",
                 "/v1/set",
-                json!({ "items": [{ "path": path, "text": "Paris" }] }),
+                json!({ "items": [{ "path": path, "value": "Paris" }] }),
             )
             .await;
         let grant =

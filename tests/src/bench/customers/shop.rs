@@ -256,7 +256,7 @@ impl Shop {
             post(
                 &api,
                 "/v1/set",
-                &json!({ "items": [{ "path": total, "text": "2026-7", "about": id }] }),
+                &json!({ "items": [{ "path": total, "value": "2026-7", "about": id }] }),
             )?;
             let gift = json!({ "peer": id, "selectors": [total], "purpose": "DeliveryOfGoods", "mode": "give" });
             post(&api, "/v1/grants", &gift).map(drop)

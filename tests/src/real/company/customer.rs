@@ -220,7 +220,7 @@ impl Customer {
     fn set(&self, loan: usize, text: &str) -> Result<(), String> {
         self.post(
             "/v1/set",
-            &json!({ "items": [{ "path": path(loan), "type": "text", "text": text }] }),
+            &json!({ "items": [{ "path": path(loan), "type": "text", "value": text }] }),
         )
         .map(drop)
     }

@@ -204,7 +204,7 @@ fn deliver(
         let began = Instant::now();
         if let Err(fault) = alice.post(
             "/v1/set",
-            &json!({ "items": [{ "path": PATH, "text": text }] }),
+            &json!({ "items": [{ "path": PATH, "value": text }] }),
         ) {
             findings.push(format!("an honest write failed: {fault:?}"));
             thread::sleep(Duration::from_millis(200));

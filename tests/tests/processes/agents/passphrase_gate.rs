@@ -238,7 +238,7 @@ fn streams_and_page_sessions_from_before_end_and_a_new_link_leads_to_the_passphr
     proved(
         &ana,
         "POST /v1/set",
-        &json!({ "items": [{ "path": CITY, "text": "SecretTown" }] }),
+        &json!({ "items": [{ "path": CITY, "value": "SecretTown" }] }),
     );
 
     let mut hers = page(&ana);
