@@ -74,12 +74,12 @@ class Holder:
     def receive(self, now, entry):
         """What becomes of an entry; nothing is kept of one that is refused."""
         header, signature, body, payload = (raw(entry[part]) for part in ("header", "signature", "body", "payload"))
-        if len(header) != 98 or not verifies(self.key, b"allod/entry/1", header, signature):
+        if (len(header), header[:2]) not in ((98, b"\2\0"), (130, b"\1\0"), (130, b"\2\0")):
+            raise Refused("forged")
+        if not verifies(self.key, b"allod/entry/1", header, signature):
             raise Refused("forged")
         sequence = int.from_bytes(header[18:26], "little")
-        body_bytes, payload_bytes = (int.from_bytes(header[at:at + 4], "little") for at in (90, 94))
-        if header[:2] != b"\2\0":
-            raise Refused("forged")
+        body_bytes, payload_bytes = (int.from_bytes(header[at:at + 4], "little") for at in (90, len(header) - 4))
         if sequence == 0 or body_bytes + payload_bytes > 524_288:
             raise Refused("forged")
         if len(body) != body_bytes or sha256(body) != header[58:90]:
@@ -101,8 +101,11 @@ class Holder:
             wire = decode(WIRE_BODY, plain)
         except Refused:
             raise Refused("malformed") from None
+        written, is_retired = raw(wire["bytes"]), len(header) == 130 and wire["kind"] in (24, 36)
+        if is_retired and wire["kind"] == 24 and written[2:3] in (b"\1", b"\3"):
+            written, is_retired = written[:2] + bytes([written[2] // 2]) + written[3:], False
         try:
-            said, extras = read_body(wire["kind"], wire["bytes"])
+            said, extras = (None, {}) if is_retired else read_body(wire["kind"], written)
         except Unreadable:
             said, extras = None, {}
         if payload:
@@ -110,7 +113,7 @@ class Holder:
         receipt = wire["acknowledged"]
         if not self.is_ours(receipt) or receipt["sequence"] < self.acknowledged:
             raise Refused("forged")
-        outcome = self._act(now, sequence, wire["kind"], said, extras, payload or None)
+        outcome = "kept" if is_retired else self._act(now, sequence, wire["kind"], said, extras, payload or None)
         self.headers.append(header)
         self.chain, self.acknowledged, self.proof = chain, receipt["sequence"], header + signature
         return outcome

@@ -96,8 +96,8 @@ pub(crate) fn list_for(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Conc
     Ok(concerns)
 }
 
-/// Whether the peer's program refuses the entries that this one writes: its newest header is a long
-/// one, and it has not taken our first short one, although we have met since we wrote that.
+/// Whether the peer's program refuses the entries that this one writes: it has not taken our newest
+/// although we have met since, and only ours has a short header.
 fn reads_only_long_headers(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     let own = log::load_own(tx, peer)?;
     if peer.state != PeerState::Paired || !own.has_unacknowledged() {
@@ -105,14 +105,15 @@ fn reads_only_long_headers(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool
     }
 
     let theirs = log::load_peer(tx, peer)?;
-    let newest = log::load_header(tx, peer.id.scope(theirs.log), theirs.next_sequence - 1)?;
-    if newest.is_none_or(|header| header.long.is_none()) {
+    let ends_long = |log, next_sequence: u64| -> StoreResult<bool> {
+        let newest = log::load_header(tx, peer.id.scope(log), next_sequence - 1)?;
+        Ok(newest.is_some_and(|header| header.long.is_some()))
+    };
+    if !ends_long(theirs.log, theirs.next_sequence)? || ends_long(own.log, own.next_sequence)? {
         return Ok(false);
     }
-    let waiting = log::load_header(tx, peer.id.scope(own.log), own.acknowledged + 1)?;
-    let body = log::load_body(tx, peer, own.log, own.acknowledged + 1)?;
-    Ok(waiting.is_some_and(|header| header.long.is_none())
-        && body.is_some_and(|body| Some(body.at) <= theirs.last_seen))
+    let newest = log::load_body(tx, peer, own.log, own.next_sequence - 1)?;
+    Ok(newest.is_some_and(|body| Some(body.at) <= theirs.last_seen))
 }
 
 /// The time since the relationship's keys were last changed.

@@ -415,8 +415,9 @@ impl Making {
             body_hash: sha256(&[&body]),
             body_bytes: u32::try_from(body.len()).unwrap(),
             payload_bytes: u32::try_from(payload.len()).unwrap(),
+            long: None,
         };
-        let header = header.to_bytes().to_vec();
+        let header = header.to_bytes();
         let signature = SigningIdentity::from_bytes(&self.signer)
             .sign(self.domain, &header)
             .to_vec();
@@ -521,9 +522,7 @@ pub fn wire(body: &Body, millis: u64) -> WireBody {
 }
 
 pub fn hash_of(entry: &WireEntry) -> [u8; 32] {
-    Header::from_bytes(entry.header.as_slice().try_into().unwrap())
-        .unwrap()
-        .hash()
+    Header::from_bytes(&entry.header).unwrap().hash()
 }
 
 /// Receives and applies an entry as a session does. Returns the verdict's name, and the value of a
@@ -607,6 +606,50 @@ fn reads(home: &mut Home, log: &Log, count: usize) -> Json {
     shown.into_iter().collect()
 }
 
+/// Entries as an earlier program wrote them, under a header of 130 bytes.
+fn long_headers(log: &Log) -> Vec<crate::broken::Case> {
+    let case = |name, version: u8, filler: u8, body: Option<(u16, &[u8])>, outcome| {
+        let mut entry = match body {
+            Some((kind, bytes)) => {
+                let bytes = bytes.to_vec();
+                log.saying(3, name, &Body::Unknown { kind, bytes }, None)
+            }
+            None => log.entries[3].clone(),
+        };
+        entry.header[0] = version;
+        entry.header.splice(94..94, [filler; 32]);
+        let signer = Identity::of("lender").signing;
+        entry.signature = signer.sign(ENTRY_DOMAIN, &entry.header).to_vec();
+        (name, 3, T0 + 4_000, entry, outcome)
+    };
+    vec![
+        case("a long header", 2, 0, None, "taken"),
+        case("a long header of version 1", 1, 7, None, "taken"),
+        case("a long header of version 3", 3, 0, None, "forged"),
+        case(
+            "a check-in under a long header",
+            2,
+            0,
+            Some((36, &[1, 0, 9])),
+            "kept",
+        ),
+        case(
+            "a lifted pause under a long header",
+            2,
+            0,
+            Some((24, &[1, 0, 0])),
+            "kept",
+        ),
+        case(
+            "a contest under a long header",
+            2,
+            0,
+            Some((24, &[1, 0, 3])),
+            "taken",
+        ),
+    ]
+}
+
 #[test]
 fn a_log_is_received_entry_by_entry_and_what_is_broken_is_not() {
     let log = Log::made();
@@ -635,6 +678,7 @@ fn a_log_is_received_entry_by_entry_and_what_is_broken_is_not() {
     for (name, count, now, entry, outcome) in crate::broken::broken(&log)
         .into_iter()
         .chain(crate::broken::odd(&log))
+        .chain(long_headers(&log))
     {
         let mut home = log.received(count);
         let became = match take(&mut home, now, &entry) {

@@ -12,6 +12,7 @@ const TARGETS: &[(&str, Target)] = &[
     ("counter_code", wire::counter_code),
     ("checkout", wire::checkout),
     ("relocation", crate::relocation::relocation),
+    ("upgrade", crate::upgrade::upgrade),
     ("card", wire::card),
     ("opening", wire::opening),
     ("pairing", wire::pairing),

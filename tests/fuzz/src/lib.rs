@@ -18,4 +18,6 @@ pub mod gossip;
 pub mod provider;
 #[cfg(feature = "node")]
 pub mod relocation;
+#[cfg(feature = "node")]
+pub mod upgrade;
 pub mod wire;

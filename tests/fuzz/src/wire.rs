@@ -212,10 +212,12 @@ pub fn session(bytes: &[u8]) {
 
 /// An entry: header, signature, body, payload, cut out of the bytes.
 pub fn entry(bytes: &[u8]) {
-    if let Some((header, _)) = bytes.split_first_chunk::<{ Header::BYTES }>()
-        && let Some(read) = Header::from_bytes(header)
-    {
-        assert_eq!(&read.to_bytes(), header);
+    for length in [Header::BYTES, Header::LONG_BYTES] {
+        if let Some(header) = bytes.get(..length)
+            && let Some(read) = Header::from_bytes(header)
+        {
+            assert_eq!(read.to_bytes(), header);
+        }
     }
 
     let (header, rest) = bytes.split_at(bytes.len().min(Header::BYTES));

@@ -408,7 +408,7 @@ impl MaliciousPeer {
         let message = self.message(world, Vec::new());
         let newest = message
             .proof
-            .first_chunk()
+            .get(..Header::BYTES)
             .and_then(Header::from_bytes)
             .expect("an entry of the victim");
         let header = Header { sequence, ..newest };

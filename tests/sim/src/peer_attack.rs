@@ -183,7 +183,7 @@ fn handed_over(world: &World, peer: &MaliciousPeer, met: &Reaction) -> Vec<Grant
         .entries
         .iter()
         .filter(|entry| !entry.payload.is_empty());
-    let numbers = carrying.filter_map(|entry| Header::from_bytes(entry.header.first_chunk()?));
+    let numbers = carrying.filter_map(|entry| Header::from_bytes(&entry.header));
     numbers
         .filter_map(|header| world.grant_carried(peer.victim, peer.node, header.sequence))
         .collect()

@@ -35,7 +35,7 @@ const FOLDERS: [&str; 12] = [
     "engine",
 ];
 
-pub const CRATES: [&str; 28] = [
+pub const CRATES: [&str; 29] = [
     "crypto",
     "protocol",
     "node",
@@ -64,6 +64,7 @@ pub const CRATES: [&str; 28] = [
     "node/search",
     "node/store",
     "node/text",
+    "node/upgrade",
 ];
 
 /// Our crates and the libraries that read files, speak mail or write PDF.

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// What `cargo test` runs.
-const DEFAULT_MEMBERS: &str = "package(/^allod$|^allod-(crypto|protocol|node|api|app|cli|client|company|connect|core|daemon|finance|formats|imports|relay|page|person|search|text)$/)";
+const DEFAULT_MEMBERS: &str = "package(/^allod$|^allod-(crypto|protocol|node|api|app|cli|client|company|connect|core|daemon|finance|formats|imports|relay|page|person|search|text|upgrade)$/)";
 
 /// The tests of the default members that `cargo test` ignores, since they need more than cargo.
 const IGNORED: [&str; 3] = [TRACED_EXPORT, SAMPLES, SWAP];

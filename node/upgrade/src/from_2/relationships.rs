@@ -93,7 +93,7 @@ pub(super) fn convert(rows: &mut Rows<'_>) -> StoreResult<()> {
     rows.convert_each(b"8\x03", convert_restore_check)?;
     // These held the unsent proofs of a restore, and since when a peer did not know us.
     rows.delete_where(b"8\x04", |_| true)?;
-    rows.delete_where(b"f", |key| key[17..] == [1])
+    rows.delete_where(b"f", |key| key.get(17..) == Some(&[1]))
 }
 
 fn convert_relationship(rows: &mut Rows<'_>, _: &[u8], old: &OldRow) -> StoreResult<NewRow> {

@@ -121,7 +121,7 @@ fn rename_shared_items(rows: &mut Rows<'_>, code_ids: &CodeIds) -> StoreResult<(
 
             if let Some(new_name) = new_name {
                 let tag = rows.tag("shared", new_name.as_bytes());
-                let new_key = [&key[..key.len() - tag.len()], &tag].concat();
+                let new_key = [&key[..key.len().saturating_sub(tag.len())], &tag].concat();
                 rows.delete(key);
                 rows.put(&new_key, NewRow::of((new_name, version)));
             }

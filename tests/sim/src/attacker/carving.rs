@@ -212,8 +212,8 @@ fn payload_headers(loot: &StolenData) -> Vec<(Vec<u8>, Header)> {
         .filter(|(key, _)| Table::from_key(key) == Some(Table::Entries));
     let headers = headers.filter(|(key, _)| key.last() == Some(&(EntryPart::Header as u8)));
     let payload = |(key, stored): &(Vec<u8>, Vec<u8>)| {
-        let header =
-            Header::from_bytes(stored.first_chunk()?).filter(|header| header.payload_bytes > 0)?;
+        let header = Header::from_bytes(stored.get(..Header::BYTES)?)
+            .filter(|header| header.payload_bytes > 0)?;
         Some((
             [&key[..key.len() - 1], &[EntryPart::Payload as u8]].concat(),
             header,

@@ -72,7 +72,7 @@ impl Entries {
 
             // A header comes before the other parts of its entry.
             if *part == EntryPart::Header as u8
-                && let Some(header) = stored.first_chunk().and_then(Header::from_bytes)
+                && let Some(header) = stored.get(..Header::BYTES).and_then(Header::from_bytes)
             {
                 entries.logs.insert(log.to_vec(), header.log);
             }
@@ -93,11 +93,7 @@ impl Entries {
 
     /// An entry that was overheard.
     pub(super) fn heard(&mut self, wire: WireEntry) {
-        let Some(header) = wire
-            .header
-            .first_chunk::<{ Header::BYTES }>()
-            .and_then(Header::from_bytes)
-        else {
+        let Some(header) = Header::from_bytes(&wire.header) else {
             return;
         };
 
@@ -313,7 +309,7 @@ impl Entries {
 
 fn previous_of(stored: &[u8]) -> Option<Hash> {
     stored
-        .first_chunk::<{ Header::BYTES }>()
+        .get(..Header::BYTES)
         .and_then(Header::from_bytes)
         .map(|header| header.previous)
 }

@@ -76,14 +76,10 @@ fn decoders() -> Vec<Decoder> {
         ("cell", coded::<CellContent>),
         ("signed head", coded::<SignedHead>),
         ("header", |bytes| {
-            bytes
-                .try_into()
-                .ok()
-                .and_then(Header::from_bytes)
-                .is_some_and(|header| {
-                    assert_eq!(header.to_bytes(), bytes);
-                    true
-                })
+            Header::from_bytes(bytes).is_some_and(|header| {
+                assert_eq!(header.to_bytes(), bytes);
+                true
+            })
         }),
         ("hint", |bytes| {
             hint::decode(bytes, Timestamp::from_millis(HINTS_NOW_MS)).is_some()

@@ -807,7 +807,7 @@ fn what_speaks_of_another_log_is_refused_and_so_is_a_message_with_too_much_of_an
             None,
         );
         let mut entry = evil.entries(world, sequence..=sequence).remove(0);
-        let header = Header::from_bytes(entry.header.as_slice().try_into().unwrap()).unwrap();
+        let header = Header::from_bytes(&entry.header).unwrap();
         let header = Header {
             log: other,
             ..header
