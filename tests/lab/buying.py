@@ -243,7 +243,7 @@ def midata(lab):
     for shop in (volt, watt):
         a, s, _ = pair(shop, ana)
         assert ana.get(SPEND) == "1250 EUR"
-        soon(lambda: ana.do("grant", s, SPEND, "--purpose", "PersonalisedBenefits", "--yes"), "the grant")
+        soon(lambda: ana.do("lend", s, SPEND, "--purpose", "PersonalisedBenefits", "--yes"), "the grant")
         got = soon(lambda: shop.do("get", SPEND, "--from", a), "the answer")[0]
         assert (got["value"], got["source"]) == ("1250 EUR", "computed") and not shop.do(
             "data", "list", "transaction", "--from", a
@@ -261,7 +261,7 @@ def midata(lab):
     )
     assert (
         ana.refused("set", f"{SPEND}=1").exit
-        == ana.refused("grant", s, "answer/age/over-18", "--purpose", "CustomerCare", "--mode", "follow", "--yes").exit
+        == ana.refused("lend", s, "answer/age/over-18", "--purpose", "CustomerCare", "--mode", "follow", "--yes").exit
         == 2
     )
 

@@ -170,7 +170,7 @@ def home_and_office(lab):
     ana.firewall(f"tcp dport {proxy.port} drop")
     ana.stop()
     ana.start()
-    eventually(lambda: ana.do("grant", s, CITY, "--purpose", "CustomerCare", "--yes"), what="the grant")
+    eventually(lambda: ana.do("lend", s, CITY, "--purpose", "CustomerCare", "--yes"), what="the grant")
     reads(shop, a, "Villeurbanne")
     ana.do("revoke", s, "--yes")
     lost(shop, a)
@@ -202,7 +202,7 @@ def shop_through_proxy(lab):
 
     # The link dies without a sign, and `doctor` does not wait for it to time out.
     s = ana.do("peer", "list")[0]["peer"]
-    ana.do("grant", s, CITY, "--purpose", "CustomerCare", "--yes")
+    ana.do("lend", s, CITY, "--purpose", "CustomerCare", "--yes")
     ana.firewall("drop")
     ana.do("revoke", s, "--yes")
     assert ana.finds() == {"proxy_unreachable"}

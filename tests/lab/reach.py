@@ -34,7 +34,7 @@ def purged(owner):
 
 def lend(owner, holder, h, o):
     owner.do("set", f"{CITY}=Villeurbanne")
-    eventually(lambda: owner.do("grant", h, CITY, "--purpose", "CustomerCare", "--yes"), what="the grant")
+    eventually(lambda: owner.do("lend", h, CITY, "--purpose", "CustomerCare", "--yes"), what="the grant")
     reads(holder, o, "Villeurbanne")
 
 

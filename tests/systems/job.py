@@ -32,7 +32,7 @@ def lend_and_take_back(person, shop):
     accepted = person.does("peer", "accept", invitation, "--yes")
     assert json.loads(waiting.communicate()[0].splitlines()[-1])["words"] == accepted["words"]
     person.does("set", f"contact/me/name={NAME}", f"{CITY}=Besançon", "contact/me/country=France")
-    grant = person.does("grant", "shop", CITY, "--purpose", "delivery", "--yes")["grant"]
+    grant = person.does("lend", "shop", CITY, "--purpose", "delivery", "--yes")["grant"]
     eventually("the loan", lambda: shop.get(CITY, NAME) == "Besançon")
     person.does("set", f"{CITY}=Nîmes")
     eventually("the change", lambda: shop.get(CITY, NAME) == "Nîmes")
@@ -72,7 +72,7 @@ def survive_kills(person, shop, home, kills):
         values[path] = value
 
     def lend():
-        grant = person.does("grant", "shop", CITY, "--purpose", "delivery", "--yes")["grant"]
+        grant = person.does("lend", "shop", CITY, "--purpose", "delivery", "--yes")["grant"]
         person.does("revoke", grant)
         revoked.append(grant)
 

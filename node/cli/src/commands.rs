@@ -136,7 +136,6 @@ commands! {
         #[command(subcommand)]
         Request(RequestCommand) => RequestCommand::run,
             HelpNotes::group(RequestCommand::notes);
-        #[command(alias = "grant")]
         Lend(grants::GrantArgs) => grants::grant,
             HelpNotes::json::<GrantedJson>()
                 .example("allod lend 'Corner Shop' contact/me/phone --purpose delivery")
@@ -144,6 +143,7 @@ commands! {
         Loans(VerbOr<grants::GrantsArgs, LoansCommand>) => loans,
             HelpNotes::items::<GrantJson>().example("allod loans").with_ask_reminder()
                 .with_subcommands(LoansCommand::notes);
+        // Receipts that people have saved name this word as the way to withdraw consent.
         #[command(alias = "revoke")]
         TakeBack(grants::revoke::RevokeArgs) => grants::revoke::revoke,
             HelpNotes::json::<RevokedJson>()

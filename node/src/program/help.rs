@@ -437,7 +437,7 @@ mod tests {
     }
 
     #[test]
-    fn only_grant_and_revoke_are_second_names_and_help_shows_none() {
+    fn only_the_word_in_saved_receipts_is_a_second_name_and_help_shows_none() {
         let mut aliases = Vec::new();
         each(&grammar(), "allod", &mut |id, command| {
             assert_eq!(command.get_visible_aliases().count(), 0, "{id}");
@@ -447,7 +447,7 @@ mod tests {
                     .map(|alias| format!("{alias} for {id}")),
             );
         });
-        assert_eq!(aliases, ["grant for lend", "revoke for take-back"]);
+        assert_eq!(aliases, ["revoke for take-back"]);
     }
 
     #[test]

@@ -217,7 +217,7 @@ fn whoever_only_presses_enter_has_agreed_to_nothing() {
             shown: "city, email",
         },
         Case {
-            line: "grant acme contact/me/city --purpose delivery",
+            line: "lend acme contact/me/city --purpose delivery",
             before: vec![
                 acme.clone(),
                 answer(

@@ -293,7 +293,7 @@ fn of_many_values_that_leave_it_is_said_how_many_are_not_shown() {
         ),
         answer("POST", "/v1/grants", &granted),
     ]);
-    let line = format!("grant acme '{selector}' --purpose delivery --yes");
+    let line = format!("lend acme '{selector}' --purpose delivery --yes");
     let output = fake.run(&mut fake.command(&arguments(&line), "C"), b"");
     let said = String::from_utf8_lossy(&output.stdout);
     assert!(

@@ -47,7 +47,7 @@ fn the_three_modes_differ() {
     alice.run("set contact/me/a=1 contact/me/b=1 contact/me/c=1");
     for (field, mode) in [("a", "follow"), ("b", "once"), ("c", "reference")] {
         let line =
-            format!("grant shop contact/me/{field} --purpose care --until 30d --mode {mode} --yes");
+            format!("lend shop contact/me/{field} --purpose care --until 30d --mode {mode} --yes");
         let given = alice.run(&line);
         assert_eq!(given["deliveries"][0]["state"], "delivered", "{given}");
     }
@@ -98,7 +98,7 @@ fn what_ended_is_dropped_at_its_time_by_nodes_that_sleep_until_then() {
     let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     let grant =
-        lent_grant_id(&alice.run("grant shop contact/me/city --purpose care --until 12s --yes"));
+        lent_grant_id(&alice.run("lend shop contact/me/city --purpose care --until 12s --yes"));
     shop.wait_for_value("contact/me/city", &names.inviter, "Paris");
 
     // The read is reported first.
@@ -129,10 +129,10 @@ fn what_the_company_knows_is_lent_back_with_its_source_and_time() {
         names.inviter
     ));
     let back = lent_grant_id(&shop.run(&format!(
-        "grant {} transaction/*/amount --purpose care --until 1y --yes",
+        "lend {} transaction/*/amount --purpose care --until 1y --yes",
         names.inviter
     )));
-    let given = lent_grant_id(&alice.run("grant shop contact/me/city --purpose delivery --yes"));
+    let given = lent_grant_id(&alice.run("lend shop contact/me/city --purpose delivery --yes"));
     until("it is there", 20, || {
         alice.items("data list transaction --from shop").len() == 1
     });
@@ -243,7 +243,7 @@ fn a_large_value_arrives_whole() {
     alice
         .run_with_stdin("set document/scan/text", &text)
         .expect_success();
-    alice.run("grant shop document/scan/text --purpose care --yes");
+    alice.run("lend shop document/scan/text --purpose care --yes");
     shop.wait_for_value("document/scan/text", &names.inviter, &text);
 }
 
@@ -274,8 +274,8 @@ fn a_person_sees_the_account_when_pairing_and_the_reason_of_each_read() {
 
     inviting.next_json();
     alice.run("set contact/me/city=Paris contact/me/email=ana@example.org");
-    alice.run("grant shop contact/me/city --purpose delivery --yes");
-    alice.run("grant shop contact/me/email --purpose delivery --mode reference --yes");
+    alice.run("lend shop contact/me/city --purpose delivery --yes");
+    alice.run("lend shop contact/me/email --purpose delivery --mode reference --yes");
     until("both grants are there", 20, || {
         shop.items("loans").len() == 2
     });

@@ -45,7 +45,7 @@ fn two_programs_ask_lend_and_take_back() {
     // One field of two is taken back.
     alice.run("set contact/me/name=Alice");
     alice.run(&format!(
-        "grant shop {CITY} contact/me/name --purpose care --yes"
+        "lend shop {CITY} contact/me/name --purpose care --yes"
     ));
     shop.wait_for_value("contact/me/name", &from, "Alice");
     alice.run("revoke shop contact/me/name");
@@ -54,7 +54,7 @@ fn two_programs_ask_lend_and_take_back() {
 
     // A column brings its later records too.
     alice.run("set transaction/1/amount=1.50");
-    alice.run("grant shop 'transaction/*/amount' --purpose care --yes");
+    alice.run("lend shop 'transaction/*/amount' --purpose care --yes");
     alice.run("set transaction/2/amount=2.50");
     until("both records arrive", 20, || {
         shop.try_run(&format!("data list transaction --from {from}"))
@@ -63,7 +63,7 @@ fn two_programs_ask_lend_and_take_back() {
 
     // The shop lends too.
     shop.run(&format!("set order/7/state=sent --about {from}"));
-    shop.run(&format!("grant {from} order/7/state --purpose care --yes"));
+    shop.run(&format!("lend {from} order/7/state --purpose care --yes"));
     alice.wait_for_value("order/7/state", "shop", "sent");
 
     for node in [&alice, &shop] {

@@ -119,7 +119,7 @@ fn each_answer_has_the_keys_that_the_contract_names() {
     );
     check("answer.deliveries", &given["deliveries"][0], "peer state");
     check("asks.grant", &alice.items("request list --in")[0], "grant");
-    let grant = alice.run("grant shop contact/me/email --purpose care --until 5d --yes");
+    let grant = alice.run("lend shop contact/me/email --purpose care --until 5d --yes");
     check(
         "grant",
         &grant,
@@ -203,7 +203,7 @@ fn the_log_is_followed_and_cut_by_time() {
     let mut following = alice.spawn("log shop --follow --json");
     let first = following.next_json();
     assert_eq!(first["peer"], "shop", "{first}");
-    alice.run("grant shop contact/me/city --purpose care --yes");
+    alice.run("lend shop contact/me/city --purpose care --yes");
     let granted = loop {
         let entry = following.next_json();
         if entry["kind"] == "Granted" {
@@ -264,7 +264,7 @@ fn events_are_watched_as_they_happen() {
         shop.run(&format!("set note/tick/count={}", ticks.next().unwrap()));
         watching.try_next_line()
     });
-    let given = lent_grant_id(&alice.run("grant shop contact/me/city --purpose care --yes"));
+    let given = lent_grant_id(&alice.run("lend shop contact/me/city --purpose care --yes"));
     let granted = watching.wait_for_line("\"granted\"");
     assert!(
         granted.contains(&given) && granted.contains("contact/me/city"),
@@ -288,9 +288,9 @@ fn events_are_watched_as_they_happen() {
 
     // One that waits for an event ends with it.
     let mut until = alice.spawn("log watch --until revoked --json");
-    alice.run("grant shop contact/me/city --purpose care --yes");
+    alice.run("lend shop contact/me/city --purpose care --yes");
     eventually("it ends with its event", 20, || {
-        alice.run("grant shop contact/me/email --purpose care --yes");
+        alice.run("lend shop contact/me/email --purpose care --yes");
         alice.run("revoke shop --yes");
         (!until.is_alive()).then_some(())
     });
@@ -302,7 +302,7 @@ fn people_are_told_in_their_language() {
     let world = World::new(Engine::Sled);
     let (alice, _shop, _) = alice_and_shop(&world);
     let grant = lent_grant_id(
-        &alice.run("grant shop contact/me/city --purpose DeliveryOfGoods --until 5d --yes"),
+        &alice.run("lend shop contact/me/city --purpose DeliveryOfGoods --until 5d --yes"),
     );
     let lines = [
         "status",
@@ -483,7 +483,7 @@ fn ids_are_whole_and_any_unambiguous_beginning_is_taken() {
     let world = World::new(Engine::Sled);
     let (alice, _shop, _) = alice_and_shop(&world);
     let ids: Vec<String> = (0..3)
-        .map(|_| lent_grant_id(&alice.run("grant shop contact/me/city --purpose care --yes")))
+        .map(|_| lent_grant_id(&alice.run("lend shop contact/me/city --purpose care --yes")))
         .collect();
     let id = &ids[0];
     assert_eq!(id.len(), "g-".len() + 26, "{id}");

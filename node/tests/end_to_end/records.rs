@@ -421,7 +421,7 @@ fn a_file_changes_what_somebody_has_only_after_a_yes_and_can_be_undone() {
     let (alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();
     alice.run("set contact/me/phone=0611");
-    alice.run("grant shop contact/me/phone --purpose delivery --yes");
+    alice.run("lend shop contact/me/phone --purpose delivery --yes");
     shop.wait_for_value("contact/me/phone", from, "0611");
     let card = world.directory().join("card.vcf");
     fs::write(

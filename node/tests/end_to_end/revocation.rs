@@ -10,7 +10,7 @@ on_both_engines![taking_back_while_the_company_is_away_survives_a_kill_right_aft
 fn taking_back_while_the_company_is_away_survives_a_kill_right_after_the_answer(engine: Engine) {
     let world = World::new(engine);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
-    let grant = lent_grant_id(&alice.run("grant shop contact/me/city --purpose care --yes"));
+    let grant = lent_grant_id(&alice.run("lend shop contact/me/city --purpose care --yes"));
     shop.wait_for_value("contact/me/city", &names.inviter, "Paris");
     shop.stop();
     let taken = alice.run(&format!("revoke {grant}"));
@@ -50,7 +50,7 @@ fn taking_back_while_the_company_is_away_survives_a_kill_right_after_the_answer(
     // Revoking again is a conflict, and a new grant has another id.
     let again = alice.expect_refusal(&format!("revoke {grant}"));
     assert_eq!((again.exit, again.code.as_str()), (1, "conflict"));
-    let second = lent_grant_id(&alice.run("grant shop contact/me/city --purpose care --yes"));
+    let second = lent_grant_id(&alice.run("lend shop contact/me/city --purpose care --yes"));
     assert_ne!(second, grant);
     shop.wait_for_value("contact/me/city", &names.inviter, "Lyon");
 }
@@ -61,7 +61,7 @@ fn all_that_a_peer_holds_is_taken_back() {
     let (alice, shop, names) = alice_and_shop(&world);
     for field in ["city", "email", "street"] {
         alice.run(&format!(
-            "grant shop contact/me/{field} --purpose care --yes"
+            "lend shop contact/me/{field} --purpose care --yes"
         ));
     }
 
@@ -207,10 +207,10 @@ fn forgetting_a_peer_takes_all_back_on_both_sides() {
     let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();
-    let grant = lent_grant_id(&alice.run("grant shop contact/me/city --purpose care --yes"));
+    let grant = lent_grant_id(&alice.run("lend shop contact/me/city --purpose care --yes"));
     shop.run("set transaction/order-7/amount=42.00");
     shop.run(&format!(
-        "grant {from} transaction/order-7/amount --purpose care --yes"
+        "lend {from} transaction/order-7/amount --purpose care --yes"
     ));
     shop.wait_for_value("contact/me/city", from, "Paris");
     alice.wait_for_value("transaction/order-7/amount", "shop", "42");
@@ -228,7 +228,7 @@ fn forgetting_a_peer_takes_all_back_on_both_sides() {
     });
     assert_ne!(
         alice
-            .expect_refusal("grant shop contact/me/city --purpose care --yes")
+            .expect_refusal("lend shop contact/me/city --purpose care --yes")
             .exit,
         0
     );
@@ -246,7 +246,7 @@ fn forgetting_a_peer_takes_all_back_on_both_sides() {
     // The same two can begin again, as strangers.
     let again = pair(&alice, &shop);
     alice.run(&format!(
-        "grant '{}' contact/me/city --purpose care --yes",
+        "lend '{}' contact/me/city --purpose care --yes",
         again.scanner
     ));
     shop.wait_for_value("contact/me/city", &again.inviter, "Paris");

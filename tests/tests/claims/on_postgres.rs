@@ -123,7 +123,7 @@ fn no_value_name_key_or_password_is_in_the_database_its_logs_a_home_or_a_process
         CANARY.repeat(1_000)
     ));
     let grant = ana.run(&format!(
-        "grant Ownname {path} contact/me/note --purpose care --yes"
+        "lend Ownname {path} contact/me/note --purpose care --yes"
     ))["grant"]
         .clone();
     until("the values", 60, || {
@@ -241,11 +241,11 @@ fn what_was_taken_back_opens_with_no_present_vault_but_with_an_old_dump_and_the_
     let person = shop.pair_with(&ana);
     let key = shop.create_key("desk --scope read:care");
     ana.run("set contact/me/city=CANARY-revoked contact/me/name=CANARY-kept");
-    let grant = ana.run("grant shop contact/me/city --purpose care --yes")["grant"]
+    let grant = ana.run("lend shop contact/me/city --purpose care --yes")["grant"]
         .as_str()
         .unwrap()
         .to_owned();
-    ana.run("grant shop contact/me/name --purpose care --yes");
+    ana.run("lend shop contact/me/name --purpose care --yes");
     until("the values", 60, || {
         shop.gateway
             .lent_values(&key, &person)

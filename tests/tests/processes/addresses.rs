@@ -211,7 +211,7 @@ fn a_shop_asks_in_one_click_for_an_address_that_it_has_in_pieces() {
     ana.run("set contact/me/address_extra=B");
     for (line, text) in [("street", "Quai"), ("postcode", "69002"), ("city", "Lyon")] {
         let path = format!("contact/me/{line}");
-        ana.run(&format!("grant shop {path} --purpose delivery --yes"));
+        ana.run(&format!("lend shop {path} --purpose delivery --yes"));
         shop.wait_for_value(&path, "ana", text);
     }
 

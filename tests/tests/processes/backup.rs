@@ -115,7 +115,7 @@ fn a_person_whose_disk_died_goes_on_with_her_companies(engine: Engine) {
     alice.run("set contact/me/phone=1");
     let give = |field: &str| {
         lent_grant_id(&alice.run(&format!(
-            "grant shop contact/me/{field} --purpose care --yes"
+            "lend shop contact/me/{field} --purpose care --yes"
         )))
     };
     let kept = give("city");
@@ -167,11 +167,11 @@ fn a_person_whose_disk_died_goes_on_with_her_companies(engine: Engine) {
 fn what_was_lent_waits_for_the_peer_and_for_its_person(engine: Engine) {
     let world = World::new(engine);
     let (alice, mut shop, names) = alice_and_shop(&world);
-    let given = lent_grant_id(&alice.run("grant shop contact/me/city --purpose care --yes"));
+    let given = lent_grant_id(&alice.run("lend shop contact/me/city --purpose care --yes"));
     shop.wait_for_value("contact/me/city", &names.inviter, "Paris");
     shop.run("set offer/one/price=9");
     shop.run(&format!(
-        "grant '{}' offer/one/price --purpose care --yes",
+        "lend '{}' offer/one/price --purpose care --yes",
         names.inviter
     ));
     alice.wait_for_value("offer/one/price", "shop", "9");
@@ -181,7 +181,7 @@ fn what_was_lent_waits_for_the_peer_and_for_its_person(engine: Engine) {
     let back = put_back(&world, alice, &file, engine);
     assert_eq!(state_of(&back, "shop"), "restored");
 
-    let refused = back.expect_refusal("grant shop contact/me/email --purpose care --yes");
+    let refused = back.expect_refusal("lend shop contact/me/email --purpose care --yes");
     assert_eq!((refused.exit, refused.code.as_str()), (1, "conflict"));
 
     // What the shop lends may have been taken back since.
@@ -206,11 +206,11 @@ fn a_company_whose_disk_died_gets_what_is_lent_to_it(engine: Engine) {
     let world = World::new(engine);
     let (alice, shop, names) = alice_and_shop(&world);
     let from = names.inviter.as_str();
-    alice.run("grant shop contact/me/city --purpose care --yes");
+    alice.run("lend shop contact/me/city --purpose care --yes");
     shop.wait_for_value("contact/me/city", from, "Paris");
     let file = world.directory().join("shop.backup");
     shop.run(&format!("backup create {}", file.display()));
-    alice.run("grant shop contact/me/email --purpose care --yes");
+    alice.run("lend shop contact/me/email --purpose care --yes");
     shop.wait_for_value("contact/me/email", from, "alice@example.org");
     let back = put_back(&world, shop, &file, engine);
     alice.run("set contact/me/city=Lyon");
@@ -978,7 +978,7 @@ fn a_backup_follows_each_import_pairing_and_loan_and_its_restore_says_what_is_pa
     let shop = world.company("shop");
     pair(&ana, &shop);
     backed_up("no loans to resume");
-    let loan = lent_grant_id(&ana.run("grant shop contact/me/name --purpose care --yes"));
+    let loan = lent_grant_id(&ana.run("lend shop contact/me/name --purpose care --yes"));
     backed_up("Your loans are paused");
     ana.run(&format!("revoke {loan} --yes"));
     backed_up("no loans to resume");

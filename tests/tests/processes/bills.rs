@@ -350,7 +350,7 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
 
     // The same files come again in new mails, and one more comes while all amounts are lent.
     pair(&shop, &ana);
-    ana.run("grant shop 'document/*/amount' --purpose payment --yes");
+    ana.run("lend shop 'document/*/amount' --purpose payment --yes");
     let late = bill("A-6", "35.25", ACCOUNT);
     let again = [
         ("ovhcloud.com", &files[0]),

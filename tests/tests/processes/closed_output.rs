@@ -13,7 +13,7 @@ use allod_harness::{
     until,
 };
 
-const LEND: &str = "grant shop contact/me/city --purpose care --yes";
+const LEND: &str = "lend shop contact/me/city --purpose care --yes";
 
 /// A pipe whose reader is gone, as in `| true`.
 fn unread() -> Stdio {

@@ -25,7 +25,7 @@ pub fn customer(world: &World, shop: &Node, name: &str, [street, city]: [&str; 2
         "set 'contact/me/street={street}' contact/me/city={city} contact/me/phone=0639981234"
     ));
     let before = lenders(shop, city);
-    person.run("grant shop contact/me/street contact/me/city --purpose delivery --yes");
+    person.run("lend shop contact/me/street contact/me/city --purpose delivery --yes");
     until("the address arrives", 20, || lenders(shop, city) > before);
     person
 }
@@ -126,7 +126,7 @@ fn a_city_is_found_only_for_its_purpose_and_only_who_is_shown_is_told() {
     let shop = world.company("shop");
     let ana = customer(&world, &shop, "Ana", ["1 rue Haute", "Orléans"]);
     let ben = customer(&world, &shop, "Ben", ["2 rue Basse", "Paris"]);
-    ana.run("grant shop contact/me/phone --purpose care --yes");
+    ana.run("lend shop contact/me/phone --purpose care --yes");
     until("the phone arrives", 20, || {
         shop.items("customer list")[0]["lent"]
             .as_array()

@@ -36,10 +36,10 @@ fn an_answer_that_has_left_is_the_same_for_everybody_until_the_month_ends() {
     assert_eq!(ana.get(SPEND), "250 EUR");
     bring_statement(&world, &ana, "2030-12-20;CB GARAGE;-3000,00;EUR\n");
     assert_eq!(ana.get(SPEND), "500 EUR", "looking fixes nothing");
-    ana.run(&format!("grant volt {SPEND} --purpose care --yes"));
+    ana.run(&format!("lend volt {SPEND} --purpose care --yes"));
     bring_statement(&world, &ana, "2030-12-21;CB NOTAIRE;-9000,00;EUR\n");
     ana.kill_and_restart();
-    ana.run(&format!("grant watt {SPEND} --purpose care --yes"));
+    ana.run(&format!("lend watt {SPEND} --purpose care --yes"));
     assert_eq!(
         [held(&volt, SPEND), held(&watt, SPEND), ana.get(SPEND)],
         ["500 EUR"; 3]
@@ -96,15 +96,15 @@ fn an_answer_in_an_ask_gets_its_own_loan_and_income_needs_its_own_yes() {
         (4, "get answer/age/over-41".to_owned()),
         (
             4,
-            "grant shop answer/energy/night-share --purpose care --yes".to_owned(),
+            "lend shop answer/energy/night-share --purpose care --yes".to_owned(),
         ),
         (
             2,
-            "grant shop 'answer/*/monthly' --purpose care --yes".to_owned(),
+            "lend shop 'answer/*/monthly' --purpose care --yes".to_owned(),
         ),
         (
             2,
-            format!("grant shop {SPEND} --purpose care --mode follow --yes"),
+            format!("lend shop {SPEND} --purpose care --mode follow --yes"),
         ),
         (2, format!("set {ADULT}=true")),
         (2, format!("data remove {SPEND} --yes")),

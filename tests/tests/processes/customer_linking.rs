@@ -142,7 +142,7 @@ fn one_table_finds_everybody_and_what_she_lends_stands_beside_her_record() {
         file(&world, "list.csv", list)
     ));
     let anne = super::company_page::customer(&world, &shop, "Nanou", ["18 quai Perrache", "Lyon"]);
-    anne.run("grant shop contact/me/phone --purpose delivery --yes");
+    anne.run("lend shop contact/me/phone --purpose delivery --yes");
     let found = |options: &str| {
         Vec::from_iter(
             shop.items(&format!("customer list {options}"))
@@ -305,7 +305,7 @@ fn a_shop_sees_her_unlinked_card_before_it_signs_and_an_impostor_gets_nothing_of
     invites(&shop, &eve, "--account E1");
     shop.run("set contact/eve/email=eve@example.org --about E1");
     eve.run("set contact/me/email=Camille@example.org contact/me/phone=+33612345678");
-    eve.run("grant shop contact/me/phone --purpose delivery --yes");
+    eve.run("lend shop contact/me/phone --purpose delivery --yes");
     let id = asks(&eve, &shop, "rectify contact/me/email");
     awaits(&shop, &id, "transfer", "complete");
     shop.run(&format!("letter answer {id} done --yes"));

@@ -575,7 +575,7 @@ fn all_bills_share_one_notification_which_a_restart_does_not_repeat() {
     desktop.node.run("set contact/me/city=Lyon");
     desktop
         .node
-        .run("grant shop contact/me/city --purpose delivery --until 2d --yes");
+        .run("lend shop contact/me/city --purpose delivery --until 2d --yes");
     restart(&desktop);
     let told = session.click();
     assert!(told.starts_with("A loan to shop ends on"), "{told}");
@@ -593,7 +593,7 @@ fn a_notification_tells_that_a_deadline_is_near() {
     desktop.node.run("set contact/me/city=Lyon");
     desktop
         .node
-        .run("grant shop contact/me/city --purpose delivery --until 2d --yes");
+        .run("lend shop contact/me/city --purpose delivery --until 2d --yes");
     restart(&desktop);
     let told = session.click();
     assert!(

@@ -33,8 +33,8 @@ fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
     let shop = world.company("shop");
     pair(&shop, &laptop);
     laptop.run(&format!("set {CITY}=Lyon contact/me/email=ana@example.org"));
-    let loan = laptop.run(&format!("grant shop {CITY} --purpose care --yes"))["grant"].clone();
-    laptop.run("grant shop contact/me/email --purpose care --yes");
+    let loan = laptop.run(&format!("lend shop {CITY} --purpose care --yes"))["grant"].clone();
+    laptop.run("lend shop contact/me/email --purpose care --yes");
     assert_eq!(shop.expect_refusal("device add --yes").code, "usage");
     link(&laptop, "device add", &desk, "device add");
     let seen = device(&desk, "the loans are listed", |seen| {
@@ -68,7 +68,7 @@ fn a_linked_device_lists_and_takes_back_the_others_loans_until_it_is_blocked() {
     );
     assert!(
         laptop
-            .expect_refusal(&format!("grant desk {CITY} --purpose care --yes"))
+            .expect_refusal(&format!("lend desk {CITY} --purpose care --yes"))
             .message
             .contains("your devices")
     );

@@ -142,7 +142,7 @@ fn a_company_that_moved_is_found_by_the_file_of_its_domain() {
         ana.run("peer show shop")["domain"]["state"] == "proven"
     });
     ana.run("set contact/me/city=Lyon");
-    ana.run("grant shop contact/me/city --purpose delivery --yes");
+    ana.run("lend shop contact/me/city --purpose delivery --yes");
     shop.wait_for_value("contact/me/city", "ana", "Lyon");
 
     shop.stop();
@@ -220,7 +220,7 @@ fn a_restored_company_is_believed_after_publishing_its_new_file() {
         ana.run("peer show shop")["domain"]["state"] == "proven"
     });
     ana.run("set contact/me/city=Paris");
-    ana.run("grant shop contact/me/city --purpose delivery --yes");
+    ana.run("lend shop contact/me/city --purpose delivery --yes");
     shop.wait_for_value("contact/me/city", "ana", "Paris");
     let backup = world.directory().join("shop.backup");
     shop.run(&format!("backup create {}", backup.display()));
@@ -379,7 +379,7 @@ fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
         });
         let shown = ana
             .run_text(&format!(
-                "grant {name} contact/me/city --purpose delivery --yes"
+                "lend {name} contact/me/city --purpose delivery --yes"
             ))
             .expect_success()
             .stdout_text();

@@ -246,7 +246,7 @@ fn the_connector_keeps_tryton_equal_and_a_purge_waits_while_it_is_dead() {
     let lend = |fields: &str, purpose: &str| {
         let paths =
             Vec::from_iter(fields.split(' ').map(|field| format!("contact/me/{field}"))).join(" ");
-        ana.run(&format!("grant shop {paths} --purpose {purpose} --yes"))["grant"]
+        ana.run(&format!("lend shop {paths} --purpose {purpose} --yes"))["grant"]
             .as_str()
             .unwrap()
             .to_owned()

@@ -13,7 +13,7 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
     let world = World::new(engine);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
     let from = names.inviter.clone();
-    alice.run("grant shop contact/me/city --purpose care --yes");
+    alice.run("lend shop contact/me/city --purpose care --yes");
     let mut cities = 0;
     let mut taken_back = Vec::new();
     for round in 0..20_u32 {
@@ -22,7 +22,7 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
         let mut writer = alice.command(&["set", "contact/me/noise=1"]);
         alice.run(&format!("set thing/t{round}/a=before"));
         let grant =
-            lent_grant_id(&alice.run(&format!("grant shop thing/t{round}/a --purpose care --yes")));
+            lent_grant_id(&alice.run(&format!("lend shop thing/t{round}/a --purpose care --yes")));
         alice.run(&format!(
             "set thing/t{round}/a=value-{round} contact/me/city=city-{round}"
         ));
@@ -94,7 +94,7 @@ fn twenty_kills_of_either_node_lose_nothing_that_was_acknowledged(engine: Engine
 fn an_empty_snapshot_of_sled_costs_no_value_and_no_revocation() {
     let world = World::new(Engine::Sled);
     let (mut alice, _shop, _) = alice_and_shop(&world);
-    let grant = lent_grant_id(&alice.run("grant shop contact/me/city --purpose care --yes"));
+    let grant = lent_grant_id(&alice.run("lend shop contact/me/city --purpose care --yes"));
     alice.run(&format!("revoke {grant}"));
     let ends: [fn(&mut Node); 2] = [Node::kill, |alice| drop(alice.stop())];
     alice.kill_and_restart();
@@ -141,7 +141,7 @@ fn a_clock_that_runs_ahead_is_named_and_nothing_of_it_is_believed() {
     let library = faketime();
     let world = World::new(Engine::Sled);
     let (mut alice, shop, names) = alice_and_shop(&world);
-    alice.run("grant shop contact/me/city --purpose care --yes");
+    alice.run("lend shop contact/me/city --purpose care --yes");
     shop.wait_for_value("contact/me/city", &names.inviter, "Paris");
     alice.stop();
     start_at(&mut alice, &library, "+1h");
@@ -174,9 +174,9 @@ fn a_lease_and_an_end_are_kept_when_the_clock_moves_on() {
     let world = World::new(Engine::Sled);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
     let from = names.inviter.clone();
-    alice.run("grant shop contact/me/city --purpose care --until 30d --yes");
-    alice.run("grant shop contact/me/email --purpose care --until 3d --yes");
-    alice.run("grant shop contact/me/street --purpose care --until 30d --lease 30d --yes");
+    alice.run("lend shop contact/me/city --purpose care --until 30d --yes");
+    alice.run("lend shop contact/me/email --purpose care --until 3d --yes");
+    alice.run("lend shop contact/me/street --purpose care --until 30d --lease 30d --yes");
     for (field, value) in [
         ("city", "Paris"),
         ("email", "alice@example.org"),
@@ -226,7 +226,7 @@ fn a_clock_that_was_turned_back_makes_no_lease_longer() {
     let world = World::new(Engine::Sled);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
     let from = names.inviter.clone();
-    alice.run("grant shop contact/me/city --purpose care --lease 10s --yes");
+    alice.run("lend shop contact/me/city --purpose care --lease 10s --yes");
     shop.wait_for_value("contact/me/city", &from, "Paris");
     alice.kill();
 

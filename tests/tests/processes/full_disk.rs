@@ -144,19 +144,18 @@ fn on_a_disk_that_another_program_filled_she_starts_takes_back_and_forgets(engin
     let paths: Vec<String> = (0..9).map(|number| format!("thing/t{number}/a")).collect();
     let lend = |path: &String| {
         alice.run(&format!("set {path}=value"));
-        let grant = lent_grant_id(&alice.run(&format!("grant shop {path} --purpose care --yes")));
+        let grant = lent_grant_id(&alice.run(&format!("lend shop {path} --purpose care --yes")));
         shop.wait_for_value(path, &from, "value");
         grant
     };
     let grants: Vec<String> = paths.iter().map(lend).collect();
     shop.run("set offer/one/price=12");
-    let held = lent_grant_id(&shop.run(&format!(
-        "grant {from} offer/one/price --purpose care --yes"
-    )));
+    let held =
+        lent_grant_id(&shop.run(&format!("lend {from} offer/one/price --purpose care --yes")));
     alice.wait_for_value("offer/one/price", "shop", "12");
 
     disk.fill();
-    let lend_again = format!("grant shop {} --purpose delivery --yes", paths[0]);
+    let lend_again = format!("lend shop {} --purpose delivery --yes", paths[0]);
     let folder = format!("import folder add {}", world.directory().display());
     for line in [
         "set thing/new/a=1",
@@ -222,7 +221,7 @@ fn with_no_free_inode_she_removes_starts_and_takes_back(engine: Engine) {
     let paths = ["thing/one/a", "thing/two/a"];
     let grants = paths.map(|path| {
         alice.run(&format!("set {path}=value"));
-        let grant = lent_grant_id(&alice.run(&format!("grant shop {path} --purpose care --yes")));
+        let grant = lent_grant_id(&alice.run(&format!("lend shop {path} --purpose care --yes")));
         shop.wait_for_value(path, &from, "value");
         grant
     });

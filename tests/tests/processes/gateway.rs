@@ -152,8 +152,8 @@ fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
     let ana = world.person("Ana");
     let person = shop.meets(&ana);
     ana.run("set contact/me/city=Perpignan contact/me/email=ana@example.org");
-    let city = text(&ana.run("grant shop contact/me/city --purpose delivery --yes")["grant"]);
-    ana.run("grant shop contact/me/email --purpose care --yes");
+    let city = text(&ana.run("lend shop contact/me/city --purpose delivery --yes")["grant"]);
+    ana.run("lend shop contact/me/email --purpose care --yes");
     shop.node.run("admin system add crm");
     let crm = shop.key("crm --system crm --scope feed read:delivery");
     let desk = shop.key("desk --scope read:care --scope feed,metrics");

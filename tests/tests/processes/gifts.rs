@@ -27,7 +27,7 @@ pub fn planted(world: &World) -> (Node, Node) {
     let columns = ["date", "amount", "currency", "counterparty"]
         .map(|field| format!("'transaction/*/{field}'"));
     shop.run(&format!(
-        "grant Ana {} --purpose care --mode give --yes",
+        "lend Ana {} --purpose care --mode give --yes",
         columns.join(" ")
     ));
     until("the gift is there", 60, || {
@@ -141,7 +141,7 @@ fn a_customer_who_calls_itself_a_company_is_told_that_the_shop_took_nothing() {
     let shop = world.company("shop");
     pair(&shop, &eve);
     eve.run("set transaction/1/amount=500");
-    let give = "grant shop transaction/1/amount --purpose care --mode give --yes";
+    let give = "lend shop transaction/1/amount --purpose care --mode give --yes";
     let said = eve.run_text(give).expect_success().stdout_text();
     assert!(said.contains("refused"), "{said}");
 

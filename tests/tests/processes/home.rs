@@ -187,7 +187,7 @@ fn a_locked_node_has_no_key_in_its_memory() {
         alice.run(&format!("set contact/{number}/city=Paris"));
     }
 
-    alice.run("grant shop contact/1/city --purpose DeliveryOfGoods --yes");
+    alice.run("lend shop contact/1/city --purpose DeliveryOfGoods --yes");
     shop.wait_for_value("contact/1/city", "alice", "Paris");
     let open = Memory::capture(alice.process_id()).expect("only root can read a node's memory");
     alice.run("lock");
@@ -500,7 +500,7 @@ fn without_a_node_every_command_says_so() {
         "request list",
         "request decline a-1",
         "request answer a-1 --yes",
-        "grant x a/b/c --purpose care --yes",
+        "lend x a/b/c --purpose care --yes",
         "loans",
         "loans used",
         "revoke g-1",
@@ -567,12 +567,12 @@ fn a_node_with_nothing_in_it_refuses_as_its_table_says() {
         ("request answer a-1 --yes", 4, "not_found"),
         ("request decline a-1", 4, "not_found"),
         (
-            "grant acme contact/me/email --purpose delivery --yes",
+            "lend acme contact/me/email --purpose delivery --yes",
             4,
             "not_found",
         ),
         (
-            "grant acme contact/me/email --purpose delivery --lease 1s --yes",
+            "lend acme contact/me/email --purpose delivery --lease 1s --yes",
             2,
             "usage",
         ),

@@ -77,7 +77,7 @@ fn the_json_of_a_whole_scenario_has_no_short_id_and_its_text_no_whole_one() {
     let gift = id(
         &does(
             &shop,
-            "grant alice invoice/7/total --purpose care --mode give --yes",
+            "lend alice invoice/7/total --purpose care --mode give --yes",
         ),
         "grant",
     );

@@ -459,7 +459,7 @@ fn a_gift_is_found_as_ones_own_and_a_loan_only_by_a_counted_read() {
     );
 
     shop.run("set order/1/item=lamp --about Ana");
-    shop.run("grant Ana order/1/item --purpose delivery --mode give --yes");
+    shop.run("lend Ana order/1/item --purpose delivery --mode give --yes");
     until("the gift is found", 60, || {
         ana.items("data search lamp").len() == 1
     });
@@ -469,7 +469,7 @@ fn a_gift_is_found_as_ones_own_and_a_loan_only_by_a_counted_read() {
     ));
     assert!(ana.items("data search lamp").is_empty());
 
-    ana.run("grant shop contact/me/city contact/me/name --purpose delivery --yes");
+    ana.run("lend shop contact/me/city contact/me/name --purpose delivery --yes");
     let found = eventually("the loan is found", 60, || {
         Some(shop.items("data search orle --from Ana")).filter(|found| !found.is_empty())
     });

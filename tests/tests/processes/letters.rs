@@ -172,7 +172,7 @@ fn an_answer_adds_nothing_to_a_lent_column() {
     let here = world.directory().display();
     pair(&ana, &shop);
     ana.run("set transaction/1/amount=5");
-    ana.run("grant shop 'transaction/*/amount' --purpose delivery --yes");
+    ana.run("lend shop 'transaction/*/amount' --purpose delivery --yes");
     fs::write(format!("{here}/rent.csv"), RENT).unwrap();
     ana.run(&format!(
         "letter write Perrin port --to {here}/letter.txt --yes"
@@ -218,7 +218,7 @@ fn one_move_reaches_a_connected_company_and_gives_a_letter_for_the_other() {
     let shop = world.company("shop");
     let here = world.directory().display();
     pair(&ana, &shop);
-    ana.run("grant shop contact/me/city --purpose delivery --yes");
+    ana.run("lend shop contact/me/city --purpose delivery --yes");
     let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     for path in ["/data/contact/me", "/companies?has=address"] {
         has(&page.get(path).body, &[r#"href="/move""#]);

@@ -420,7 +420,7 @@ fn a_cafe_learns_no_address_of(network: &Network, world: &World, mut peer: Node)
     let names = pair(&peer, &alice);
     alice.run(&format!("set {CITY}=Paris"));
     alice.run(&format!(
-        "grant {} {CITY} --purpose care --yes",
+        "lend {} {CITY} --purpose care --yes",
         names.inviter
     ));
     peer.wait_for_value(CITY, &names.scanner, "Paris");

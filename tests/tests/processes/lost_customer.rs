@@ -20,7 +20,7 @@ fn a_customer_whom_the_backup_does_not_know_connects_again_only_after_disconnect
     shop.run(&format!("backup create {}", file.display()));
     ana.run(&accept);
     ana.run("set contact/me/city=Lyon contact/me/phone=1");
-    ana.run("grant shop contact/me/city contact/me/phone --purpose delivery --yes");
+    ana.run("lend shop contact/me/city contact/me/phone --purpose delivery --yes");
     let name_at_shop = |peer: &str| {
         format!(
             "customer-{}",
@@ -69,7 +69,7 @@ fn a_customer_whom_the_backup_does_not_know_connects_again_only_after_disconnect
     crate::page::presses(&ana, again, again);
     let peer = ana.run(&accept)["name"].as_str().unwrap().to_owned();
     ana.run(&format!(
-        "grant {peer} contact/me/city --purpose delivery --yes"
+        "lend {peer} contact/me/city --purpose delivery --yes"
     ));
     shop.wait_for_value("contact/me/city", &name_at_shop(&peer), "Lyon");
 

@@ -227,7 +227,7 @@ fn private_forged_and_hostile_mail_leaves_nothing_blocks_nothing_and_a_borrower_
     assert_eq!(ana.items("bill list").len(), 1);
 
     pair(&shop, &ana);
-    ana.run("grant shop document/*/title --purpose care --yes");
+    ana.run("lend shop document/*/title --purpose care --yes");
     server.put(
         ANA,
         "INBOX",

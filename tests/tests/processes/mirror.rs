@@ -20,7 +20,7 @@ fn lend(person: &Node, field: &str, value: &str) -> String {
         .run_with_stdin(&format!("set contact/me/{field}"), value)
         .expect_success();
     let lent = person.run(&format!(
-        "grant shop contact/me/{field} --purpose delivery --yes"
+        "lend shop contact/me/{field} --purpose delivery --yes"
     ));
     lent["grant"].as_str().unwrap().to_owned()
 }
@@ -69,7 +69,7 @@ fn what_was_lent_once_has_the_date_of_its_loan_in_the_mirror_and_in_a_file() {
     let shop = world.company("shop");
     let ana = customer(&world, &shop, "ana");
     ana.run("set contact/me/city=Arles");
-    ana.run("grant shop contact/me/city --purpose delivery --mode once --yes");
+    ana.run("lend shop contact/me/city --purpose delivery --mode once --yes");
     let lent_by = database.sql("SELECT now()");
     set(&shop, &database.url(), "").unwrap();
     awaits_cities(&database, "Arles");
@@ -280,7 +280,7 @@ fn no_value_stalls_the_mirror_and_a_role_sees_one_purpose() {
         .iter()
         .map(|field| field["path"].as_str().unwrap());
     let mut grant = eve.command(&[
-        "grant",
+        "lend",
         "shop",
         "--purpose",
         "care",

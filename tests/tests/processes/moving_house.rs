@@ -61,9 +61,9 @@ fn a_shop_gets_the_whole_address_on_the_day_and_the_checklist_stays_until_it_is_
     pair(&ana, &shop);
     pair(&ana, &baker);
     ana.run("set 'contact/me/address_extra=Flat 4'");
-    ana.run("grant shop 'contact/*/street' contact/me/address_extra contact/me/city --purpose delivery --yes");
+    ana.run("lend shop 'contact/*/street' contact/me/address_extra contact/me/city --purpose delivery --yes");
     ana.run(&format!(
-        "grant baker {STREET} --purpose delivery --mode once --yes"
+        "lend baker {STREET} --purpose delivery --mode once --yes"
     ));
     // Under a wildcard, the shop knows the record by a pseudonym.
     let is_pseudonym = |record: &Value| record["id"] != "contact/me";

@@ -45,7 +45,7 @@ fn watching(node: &Node) -> BackgroundCommand {
 fn joined(carrier: &Node, shop: &Node, carrier_at_shop: &str) {
     shop.run("set thing/shelf/a=1");
     shop.run(&format!(
-        "grant {carrier_at_shop} thing/shelf/a --purpose care --yes"
+        "lend {carrier_at_shop} thing/shelf/a --purpose care --yes"
     ));
     until_online(shop, carrier_at_shop);
 
@@ -129,7 +129,7 @@ fn a_company_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
     ];
     for (company, names) in [(&shop, &names[0]), (&lonely, &names[1])] {
         alice.run(&format!(
-            "grant {} contact/me/city --purpose care --yes",
+            "lend {} contact/me/city --purpose care --yes",
             names.scanner
         ));
         company.wait_for_value("contact/me/city", &names.inviter, "Paris");
@@ -155,7 +155,7 @@ fn a_company_that_only_a_third_node_reaches_learns_of_a_change_by_a_hint() {
 fn a_changed_address_is_told_and_used() {
     let world = World::new(Engine::Sled);
     let (mut alice, mut shop, names) = alice_and_shop(&world);
-    alice.run("grant shop contact/me/city --purpose care --yes");
+    alice.run("lend shop contact/me/city --purpose care --yes");
     shop.wait_for_value("contact/me/city", &names.inviter, "Paris");
     alice.stop();
     alice.listen = alice
@@ -204,7 +204,7 @@ fn a_person_that_nobody_can_call_lends_and_takes_back() {
     let names = pair(&shop, &alice);
     alice.run("set contact/me/city=Paris");
     alice.run(&format!(
-        "grant {} contact/me/city --purpose care --yes",
+        "lend {} contact/me/city --purpose care --yes",
         names.inviter
     ));
     shop.wait_for_value("contact/me/city", &names.scanner, "Paris");
@@ -235,7 +235,7 @@ fn both_transports_carry_all_of_it() {
         alice.run("set contact/me/city=Paris");
         let names = pair(&alice, &shop);
         let grant = allod_harness::lent_grant_id(
-            &alice.run("grant shop contact/me/city --purpose care --yes"),
+            &alice.run("lend shop contact/me/city --purpose care --yes"),
         );
         shop.wait_for_value("contact/me/city", &names.inviter, "Paris");
         alice.run(&format!("revoke {grant}"));
@@ -287,7 +287,7 @@ fn a_person_is_called_by_others_once_she_says_so() {
     let names = pair(&shop, &alice);
     alice.run("set contact/me/city=Paris");
     alice.run(&format!(
-        "grant {} contact/me/city --purpose care --yes",
+        "lend {} contact/me/city --purpose care --yes",
         names.inviter
     ));
     shop.wait_for_value("contact/me/city", &names.scanner, "Paris");
@@ -315,7 +315,7 @@ fn a_person_is_called_by_others_once_she_says_so() {
 fn a_home_that_is_an_older_copy_says_so_as_soon_as_a_peer_is_there() {
     let world = World::new(Engine::Sled);
     let (mut alice, shop, names) = alice_and_shop(&world);
-    alice.run("grant shop contact/me/city --purpose care --yes");
+    alice.run("lend shop contact/me/city --purpose care --yes");
     shop.wait_for_value("contact/me/city", &names.inviter, "Paris");
     alice.stop();
     let older = world.directory().join("older");

@@ -212,7 +212,7 @@ fn a_folder_gives_only_bills_and_a_company_keeps_no_file_alive() {
         "set document/copy/original={} --about ana",
         fingerprint(&bill)
     ));
-    shop.run("grant ana document/copy/original --purpose care --mode give --yes");
+    shop.run("lend ana document/copy/original --purpose care --mode give --yes");
     until("the gift has come", 60, || {
         ana.items("data list document").len() == 2
     });

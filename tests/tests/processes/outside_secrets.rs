@@ -198,7 +198,7 @@ fn her_backup_opens_neither_her_mail_nor_her_proxy_and_the_restored_home_asks_fo
     server.connect(&ana, ANA);
     pair(&shop, &ana);
     ana.run("set contact/me/city=Arles");
-    ana.run("grant shop contact/me/city --purpose delivery --yes");
+    ana.run("lend shop contact/me/city --purpose delivery --yes");
     until("they share the relay", 60, || {
         ana.run("peer show shop")["relays"][0] == relay.url
     });
@@ -341,7 +341,7 @@ fn restored_behind_proxy(world: &World, relay: &ProxiedRelay) -> Node {
     relay.add_to(&ana);
     pair(&shop, &ana);
     ana.run("set contact/me/city=Arles");
-    ana.run("grant shop contact/me/city --purpose delivery --yes");
+    ana.run("lend shop contact/me/city --purpose delivery --yes");
     until("they share the relay", 60, || {
         ana.run("peer show shop")["relays"][0] == relay.url
     });
@@ -429,7 +429,7 @@ fn a_mirror_without_its_url_holds_back_the_confirmation_of_a_deletion_until_it_h
     );
     shop.run(&set_mirror);
     ana.run("set contact/me/city=Arles");
-    let lent = ana.run("grant shop contact/me/city --purpose delivery --yes");
+    let lent = ana.run("lend shop contact/me/city --purpose delivery --yes");
     let grant = lent["grant"].as_str().unwrap();
     let rows = || database.sql("SELECT count(*) FROM allod.lent");
     until("the mirror has her city", 60, || rows() == "1");

@@ -283,7 +283,7 @@ fn a_gift_is_refused_and_then_removed_on_the_page() {
     let shop = world.company("shop");
     pair(&alice, &shop);
     shop.run("set invoice/7/total=42 --about alice");
-    let given = shop.run("grant alice 'invoice/*/total' --purpose care --mode give --yes");
+    let given = shop.run("lend alice 'invoice/*/total' --purpose care --mode give --yes");
     allod_harness::until("the gift is there", 20, || {
         alice.items("data list invoice").len() == 1
     });
@@ -582,7 +582,7 @@ fn screens_follow_the_terminal_at_once_and_show_nothing_after_locking() {
     shows("/companies", "No companies yet");
     pair(&alice, &shop);
     alice.run("set contact/me/city=Paris");
-    alice.run("grant shop contact/me/city --purpose delivery --mode once --yes");
+    alice.run("lend shop contact/me/city --purpose delivery --mode once --yes");
     shop.wait_for_value("contact/me/city", "alice", "Paris");
     shows("/companies", "<mark><bdi>City");
     alice.run("peer rename shop baker");

@@ -44,7 +44,7 @@ fn announcing(addresses: &[String]) -> Vec<String> {
 
 pub fn lend(alice: &Node, shop: &Node, names: &Paired) {
     alice.run(&format!("set {CITY}=Paris"));
-    alice.run(&format!("grant shop {CITY} --purpose care --yes"));
+    alice.run(&format!("lend shop {CITY} --purpose care --yes"));
     shop.wait_for_value(CITY, &names.scanner, "Paris");
 }
 

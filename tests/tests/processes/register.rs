@@ -129,7 +129,7 @@ fn mail_payments_notes_and_loans_answer_who_has_the_address() {
 
     pair(&shop, &ana);
     ana.run("set contact/me/street=Moulin");
-    ana.run("grant shop contact/me/street --purpose delivery --yes");
+    ana.run("lend shop contact/me/street --purpose delivery --yes");
     ana.run("company add Perrin");
     ana.run("company note perrin adresse 'pay slips'");
     ana.run("company note 'Salle Ourcq' address --not");
@@ -443,7 +443,7 @@ fn a_stray_file_changes_nothing_that_is_lent_and_adds_nothing_to_it() {
         put(&world, "ben.vcf", &card("Baker"))
     ));
     pair(&shop, &ana);
-    ana.run("grant shop contact/ben/title 'transaction/*/amount' --purpose delivery --yes");
+    ana.run("lend shop contact/ben/title 'transaction/*/amount' --purpose delivery --yes");
     shop.run("company add Ondelle --email thief@evil.example");
     put(&world, "in/export.json", &shop.run("export").to_string());
     put(&world, "in/ben.vcf", &card("Thief"));

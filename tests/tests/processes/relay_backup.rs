@@ -56,7 +56,7 @@ fn the_words_and_the_relay_restore_a_home_without_what_was_removed() {
         "not_found"
     );
     ana.run(&format!("backup schedule --relay {url} --yes"));
-    ana.run(&format!("grant shop {CITY} --purpose care --yes"));
+    ana.run(&format!("lend shop {CITY} --purpose care --yes"));
     awaits_state(&ana, "current");
 
     // A removal while the relay is down reaches it later, also across a crash.
@@ -109,7 +109,7 @@ fn a_relay_that_hands_out_an_older_backup_brings_no_loan_back() {
     let shop = world.company("shop");
     pair(&shop, &ana);
     ana.run(&format!("set {CITY}=Lyon"));
-    ana.run(&format!("grant shop {CITY} --purpose care --yes"));
+    ana.run(&format!("lend shop {CITY} --purpose care --yes"));
     ana.run(&format!("backup schedule --relay {url} --yes"));
     relay.kill();
     relay = serve(&world, "front", &url);
@@ -156,7 +156,7 @@ pub fn give_megabytes(shop: &Node, customer: &str, megabytes: usize) {
     }
 
     shop.run(&format!(
-        "grant {customer} advert/*/text --purpose care --mode give --yes"
+        "lend {customer} advert/*/text --purpose care --mode give --yes"
     ));
 }
 
@@ -241,7 +241,7 @@ fn a_shops_gifts_neither_crowd_out_nor_delete_her_backup_and_her_own_data_can() 
     let shop = world.company("shop");
     pair(&shop, &ana);
     ana.run(&format!("set {CITY}=Lyon"));
-    ana.run(&format!("grant shop {CITY} --purpose care --yes"));
+    ana.run(&format!("lend shop {CITY} --purpose care --yes"));
     ana.run(&format!("backup schedule --relay {url} --yes"));
 
     give_megabytes(&shop, "ana", 5);
@@ -263,7 +263,7 @@ fn a_shops_gifts_neither_crowd_out_nor_delete_her_backup_and_her_own_data_can() 
         .iter()
         .for_each(|note| drop(ana.run(&format!("set {note}"))));
     awaits_state(&ana, "too_large");
-    shop.run("grant ana advert/0/text --purpose care --yes");
+    shop.run("lend ana advert/0/text --purpose care --yes");
     ana.wait_for_value("advert/0/text", "shop", &"buy ".repeat(62_500));
     shop.run("revoke ana advert/0/text --yes");
     ana.wait_for_refusal("advert/0/text", "shop", "revoked");

@@ -171,7 +171,7 @@ impl Scenario {
         pair(&shop, &ana);
         ana.run(&format!("set {CITY}=Valparaiso {PHONE}=0639981234"));
         for field in [CITY, PHONE] {
-            ana.run(&format!("grant shop {field} --purpose care --yes"));
+            ana.run(&format!("lend shop {field} --purpose care --yes"));
         }
         shop.wait_for_value(PHONE, "ana", "0639981234");
 

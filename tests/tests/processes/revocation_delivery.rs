@@ -16,7 +16,7 @@ pub fn lent(world: &World, ana: Node, until: &str) -> (Node, Node) {
     pair(&shop, &ana);
     ana.run("set contact/me/city=Lyon");
     ana.run(&format!(
-        "grant shop {CITY} --purpose delivery {until} --yes"
+        "lend shop {CITY} --purpose delivery {until} --yes"
     ));
     shop.wait_for_value(CITY, "ana", "Lyon");
     (ana, shop)

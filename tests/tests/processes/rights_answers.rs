@@ -167,9 +167,9 @@ fn a_companys_page_speaks_of_a_customer_as_a_person_and_of_a_gift_as_hers() {
     let world = World::new(Engine::Sled);
     let [alice, shop, _] = three(&world);
     // A loan that follows her changes has no row beside her label.
-    alice.run("grant shop contact/me/city --purpose delivery --mode once --yes");
+    alice.run("lend shop contact/me/city --purpose delivery --mode once --yes");
     shop.wait_for_value("contact/me/city", "alice", "Lyon");
-    shop.run("grant alice order/7/item --purpose care --mode give --yes");
+    shop.run("lend alice order/7/item --purpose care --mode give --yes");
     let its = Tab::of(&shop);
     let customer = its.get("/customers/alice");
     let stopping = its.get("/take-back?from=alice");

@@ -5,7 +5,7 @@ use allod_harness::{Engine, Node, World, http::Http, pair, require_tools, until}
 fn lent(ana: &Node, shop: &Node) {
     pair(shop, ana);
     ana.run("set contact/me/email=ana@example.org contact/me/birthday=1991-04-02");
-    ana.run("grant shop contact/me/email --purpose delivery --yes");
+    ana.run("lend shop contact/me/email --purpose delivery --yes");
 }
 
 fn page(node: &Node) -> Http {
@@ -52,7 +52,7 @@ fn a_new_rule_offers_to_refuse_what_waits_and_one_look_counts_once() {
     assert!(!hers.get("/rules").body.contains("still waiting"));
 
     ana.run(
-        "grant shop contact/me/street contact/me/city --purpose delivery --mode reference --yes",
+        "lend shop contact/me/street contact/me/city --purpose delivery --mode reference --yes",
     );
     until("the shop looks", 60, || {
         shop.try_run("get contact/me/street contact/me/city --from ana")

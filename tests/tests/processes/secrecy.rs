@@ -74,7 +74,7 @@ fn no_canary_is_in_a_home_a_log_or_a_process(engine: Engine) {
         .map(|number| format!("thing/canary-id-{number:03}x/canaryfield{number:03}x"))
         .collect();
     let grant = lent_grant_id(&alice.run(&format!(
-        "grant '{}' {} canarykind/*/b --purpose care --yes",
+        "lend '{}' {} canarykind/*/b --purpose care --yes",
         names.scanner,
         fields.join(" ")
     )));
@@ -163,7 +163,7 @@ fn what_was_removed_or_taken_back_is_in_no_file(engine: Engine) {
     alice
         .run_with_stdin("set contact/me/city", "canary-removed-city\n")
         .expect_success();
-    alice.run("grant shop contact/me/city --purpose care --yes");
+    alice.run("lend shop contact/me/city --purpose care --yes");
     shop.wait_for_value("contact/me/city", &names.inviter, "canary-removed-city");
     alice.run("data remove contact/me/city --yes");
     until("it is gone there", 20, || {

@@ -9,7 +9,7 @@ use serde_json::{Value, json};
 /// Sets a person's city, lends it for delivery, and returns the grant.
 fn lend(person: &Node, city: &str) -> String {
     person.run(&format!("set contact/me/city={city}"));
-    person.run("grant shop contact/me/city --purpose delivery --yes")["grant"]
+    person.run("lend shop contact/me/city --purpose delivery --yes")["grant"]
         .as_str()
         .unwrap()
         .to_owned()

@@ -14,7 +14,7 @@ fn customer(world: &World, shop: &Member) -> (Node, String) {
     let ana = world.person("ana");
     let id = shop.pair_with(&ana);
     ana.run("set contact/me/city=Arles");
-    ana.run("grant shop contact/me/city --purpose delivery --yes");
+    ana.run("lend shop contact/me/city --purpose delivery --yes");
     awaits_city(shop, "Arles");
     (ana, id)
 }
@@ -157,7 +157,7 @@ fn a_standby_takes_over_from_a_lost_machine_and_calls_those_who_wait() {
 
     // A revocation makes the writer replace the vault, and the invoice waits for Ana.
     ana.run("set contact/me/street=Haute");
-    let grant = ana.run("grant shop contact/me/street --purpose delivery --yes")["grant"].clone();
+    let grant = ana.run("lend shop contact/me/street --purpose delivery --yes")["grant"].clone();
     ana.run(&format!("revoke {}", grant.as_str().unwrap()));
     shop.wait_for_refusal("contact/me/street", "ana", "revoked");
     ana.stop();

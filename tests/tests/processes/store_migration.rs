@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 fn lend(person: &Node, shop: &Node, field: &str, value: &str) -> String {
     person.run(&format!("set contact/me/{field}={value}"));
     let lent = person.run(&format!(
-        "grant shop contact/me/{field} --purpose delivery --yes"
+        "lend shop contact/me/{field} --purpose delivery --yes"
     ));
     awaits(person, shop, field, value);
     lent["grant"].as_str().unwrap().to_owned()

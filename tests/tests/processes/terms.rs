@@ -60,7 +60,7 @@ fn both_sides_have_one_receipt_that_another_program_checks() {
     let lend = |terms| {
         text(
             &alice.run(&format!(
-                "grant shop contact/me/city --purpose delivery --until 1y --terms {terms} --yes"
+                "lend shop contact/me/city --purpose delivery --until 1y --terms {terms} --yes"
             ))["grant"],
         )
     };

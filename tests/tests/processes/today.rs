@@ -315,7 +315,7 @@ fn loans_that_differ_are_never_given_one_purpose_or_one_end() {
     ana.run("set contact/me/name=Ana contact/me/email=ana@mail.example");
     let lend = |detail: &str, purpose: &str, days: i64| {
         ana.run(&format!(
-            "grant shop contact/me/{detail} --purpose {purpose} --until {} --yes",
+            "lend shop contact/me/{detail} --purpose {purpose} --until {} --yes",
             day(days)
         ));
     };
@@ -349,7 +349,7 @@ fn a_shop_that_sends_many_asks_and_leaks_folds_away_no_other_companys() {
     for company in [&shop, &chemist] {
         pair(company, &ana);
         ana.run(&format!(
-            "grant {} contact/me/name --purpose care --yes",
+            "lend {} contact/me/name --purpose care --yes",
             company.name
         ));
         company.wait_for_value("contact/me/name", "ana", "Ana");

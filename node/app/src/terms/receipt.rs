@@ -322,7 +322,7 @@ fn process_json(receipt: &Receipt, agreement_id: &Value, facts: &Facts) -> Value
     } else {
         "receipt-kept"
     };
-    let revoke_command = format!("allod revoke {}", grant.grant.to_full_string());
+    let revoke_command = format!("allod take-back {}", grant.grant.to_full_string());
 
     let mut process = json!({
         "@type": "dpv:Process",
@@ -337,7 +337,7 @@ fn process_json(receipt: &Receipt, agreement_id: &Value, facts: &Facts) -> Value
         "dpv:hasJurisdiction": described("dpv:Location", "receipt-not-stated"),
         "dpv:hasNotice": { "@id": agreement_id },
         "dpv:hasConsentControl": [
-            { "@type": "dpv:ProvideConsent", "dpv:isExercisedAt": "allod grant" },
+            { "@type": "dpv:ProvideConsent", "dpv:isExercisedAt": "allod lend" },
             { "@type": "dpv:WithdrawConsent", "dpv:isExercisedAt": revoke_command },
         ],
         "dpv:hasConsentStatus": [{

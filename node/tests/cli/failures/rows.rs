@@ -97,7 +97,7 @@ pub fn usage_rows() -> Vec<Row> {
             "allod loans access contact/me/phone",
         ),
         row(
-            "grant '' contact/me/city --purpose delivery --yes",
+            "lend '' contact/me/city --purpose delivery --yes",
             Alone,
             2,
             "usage",
@@ -212,7 +212,7 @@ pub fn usage_rows() -> Vec<Row> {
             ),
         ),
         row(
-            "grant acme contact/me/email --purpose delivery --until soon --yes",
+            "lend acme contact/me/email --purpose delivery --until soon --yes",
             Alone,
             2,
             "usage",
@@ -220,7 +220,7 @@ pub fn usage_rows() -> Vec<Row> {
             "30d, 2030-12-31 or 2030-12-31T18:00:00Z",
         ),
         row(
-            "grant acme contact/me/email --purpose adverts --yes",
+            "lend acme contact/me/email --purpose adverts --yes",
             Alone,
             2,
             "usage",
@@ -229,7 +229,7 @@ pub fn usage_rows() -> Vec<Row> {
             "--purpose with one of these",
         ),
         row(
-            "grant acme contact/me/email --purpose delivery --lease 1w --yes",
+            "lend acme contact/me/email --purpose delivery --lease 1w --yes",
             Alone,
             2,
             "usage",
@@ -422,7 +422,7 @@ pub fn lonely_rows() -> Vec<Row> {
             "copy it again, or use --image",
         ),
         row(
-            "grant acme contact/me/email --purpose delivery --until 2020-01-01",
+            "lend acme contact/me/email --purpose delivery --until 2020-01-01",
             Alone,
             2,
             "usage",
@@ -599,7 +599,7 @@ pub fn refused_rows() -> Vec<Row> {
             "allod peer list",
         ),
         row(
-            "grant a contact/me/city --purpose delivery",
+            "lend a contact/me/city --purpose delivery",
             Refused(
                 "GET",
                 "/v1/peers/a",

@@ -134,7 +134,7 @@ fn a_shop_cannot_raise_an_invoice_that_it_has_delivered() {
     let shop = world.company("shop");
     pair(&shop, &ana);
     shop.run("set invoice/7/number=F-7 invoice/7/total=249.00 --about ana");
-    shop.run("grant ana 'invoice/*/number' 'invoice/*/total' --purpose care --mode give --yes");
+    shop.run("lend ana 'invoice/*/number' 'invoice/*/total' --purpose care --mode give --yes");
     until("the invoice has come", 60, || {
         ana.items("data list invoice").len() == 1
     });

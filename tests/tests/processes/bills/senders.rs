@@ -112,7 +112,7 @@ fn a_peer_that_calls_itself_edf_is_asked_about_and_a_yes_sends_it_no_letters() {
     pair(&stranger, &ana);
     stranger.run("set invoice/7/number=F-7 invoice/7/total=249.00 invoice/7/name=EDF --about ana");
     stranger.run(
-        "grant ana 'invoice/*/number' 'invoice/*/total' 'invoice/*/name' \
+        "lend ana 'invoice/*/number' 'invoice/*/total' 'invoice/*/name' \
          --purpose care --mode give --yes",
     );
     until("the invoice has come", 60, || {

@@ -112,7 +112,7 @@ impl Visit {
             .unwrap()
             .to_owned();
         ana.run(&format!(
-            "grant 'Trois Ponts' {phone} --purpose delivery --yes"
+            "lend 'Trois Ponts' {phone} --purpose delivery --yes"
         ));
         self.bring("contacts.vcf", &card("0639980002"));
         browser.follow("a[href='/import/held']");

@@ -17,7 +17,7 @@ fn ana_and_shop(world: &World) -> (Node, Node) {
     let (ana, shop) = (world.person("ana"), world.company("shop"));
     pair(&shop, &ana);
     ana.run(&format!("set {CITY}=Arles"));
-    ana.run(&format!("grant shop {CITY} --purpose delivery --yes"));
+    ana.run(&format!("lend shop {CITY} --purpose delivery --yes"));
     shop.wait_for_value(CITY, "ana", "Arles");
     (ana, shop)
 }

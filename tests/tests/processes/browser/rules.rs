@@ -24,7 +24,7 @@ fn rules_and_breaches_in_both_languages() {
         pair(&shop, &ana);
         ana.run("set contact/me/name=Ana contact/me/email=ana@example.org contact/me/birthday=1991-04-02");
         ana.run(
-            "grant Tilleul contact/me/name contact/me/email --purpose delivery --until 1y --yes",
+            "lend Tilleul contact/me/name contact/me/email --purpose delivery --until 1y --yes",
         );
         ana.run("request rule add refuse --purpose marketing --purpose advertising");
         browser.go(ana.run("open")["url"].as_str().unwrap());

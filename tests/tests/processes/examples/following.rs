@@ -37,9 +37,9 @@ fn customer(world: &World, shop: &Node) -> (Node, String) {
     let ana = world.person("ana");
     pair(shop, &ana);
     ana.run("set contact/me/city=Perpignan contact/me/email=ana@example.org contact/me/phone=0611");
-    ana.run("grant shop contact/me/phone --purpose care --yes");
-    ana.run("grant shop contact/me/city --purpose delivery --yes");
-    let email = ana.run("grant shop contact/me/email --purpose delivery --yes");
+    ana.run("lend shop contact/me/phone --purpose care --yes");
+    ana.run("lend shop contact/me/city --purpose delivery --yes");
+    let email = ana.run("lend shop contact/me/email --purpose delivery --yes");
     (ana, lent_grant_id(&email))
 }
 
@@ -81,7 +81,7 @@ fn follows_the_feed(interpreter: &str, program: &Path) {
     ] });
     let written = control::request(&ana, "POST", "/v1/set", &items.to_string());
     assert_eq!(written.status, 200, "{}", written.body);
-    ana.run("grant shop parcel/box/floor parcel/box/has_lift --purpose delivery --yes");
+    ana.run("lend shop parcel/box/floor parcel/box/has_lift --purpose delivery --yes");
     holds(
         json!({ "city": "Perpignan", "email": "ana@example.org", "floor": 3, "has_lift": false }),
     );
@@ -166,7 +166,7 @@ fn a_shop_follows_its_customers_in_rust() {
 
     let (ana, email) = customer(&world, &shop);
     ana.run("set note/door/code=1234");
-    ana.run("grant shop note/door/code --purpose delivery --mode reference --yes");
+    ana.run("lend shop note/door/code --purpose delivery --mode reference --yes");
     shows(&mut running, &["Perpignan", "ana@example.org"]);
     ana.run(&format!("revoke {email}"));
     shows(&mut running, &["Perpignan"]);

@@ -16,9 +16,9 @@ fn a_label_has_the_name_that_she_lent_earlier_until_she_takes_it_back() {
         "set contact/me/name=Ana contact/me/street=Haute contact/me/postcode=69003 \
          contact/me/city=Lyon",
     );
-    ana.run("grant Cave contact/me/name --purpose delivery --yes");
+    ana.run("lend Cave contact/me/name --purpose delivery --yes");
     ana.run(
-        "grant Cave contact/me/street contact/me/postcode contact/me/city --purpose delivery --yes",
+        "lend Cave contact/me/street contact/me/postcode contact/me/city --purpose delivery --yes",
     );
 
     let has_label_from = |first_line: &str| {
@@ -89,7 +89,7 @@ fn an_address_comes_with_its_label_and_is_listed_as_lapsed_once_she_is_silent() 
          'contact/me/city=San Francisco' contact/me/region=CA contact/me/country=US",
     );
     ana.run(
-        "grant Cave contact/me/street contact/me/postcode contact/me/city \
+        "lend Cave contact/me/street contact/me/postcode contact/me/city \
          --purpose delivery --lease 10s --yes",
     );
 

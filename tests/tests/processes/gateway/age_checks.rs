@@ -67,7 +67,7 @@ fn a_checked_age_changes_only_by_a_new_check() {
     });
 
     ana.run("set check/me/over_18=true check/me/how=wallet check/me/on=2026-01-01 identity/me/over_18=true");
-    ana.run("grant shop check/me/over_18 check/me/how check/me/on identity/me/over_18 --purpose age --yes");
+    ana.run("lend shop check/me/over_18 check/me/how check/me/on identity/me/over_18 --purpose age --yes");
     until("the loan", 30, || {
         shop.lent(&key, &person)["how"] == "wallet"
     });

@@ -23,7 +23,7 @@ fn after_one_review_the_gateway_is_back_says_paused_and_sends_invoices() {
     let key = shop.key("crm --scope feed give metrics read:delivery");
     let id = shop.meets(&ana);
     ana.run("set contact/me/city=Arles");
-    ana.run("grant shop contact/me/city --purpose delivery --yes");
+    ana.run("lend shop contact/me/city --purpose delivery --yes");
     until("the city", 30, || {
         shop.lent(&key, &id) == json!({ "city": "Arles" })
     });

@@ -15,7 +15,7 @@ fn what_a_system_keeps_is_no_use_and_both_sides_read_that_its_purge_is_awaited()
     let ana = world.person("Ana");
     let person = shop.meets(&ana);
     ana.run("set contact/me/city=Perpignan");
-    ana.run("grant shop contact/me/city --purpose delivery --yes");
+    ana.run("lend shop contact/me/city --purpose delivery --yes");
     shop.node.run("admin system add crm");
     let crm = shop.key("crm --system crm --scope feed read:delivery");
     until("the value", 60, || {

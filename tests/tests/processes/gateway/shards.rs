@@ -106,7 +106,7 @@ fn read_on(gateway: &Gateway, key: &str, mut cursor: String) -> (BTreeSet<String
 
 fn lends(person: &Node, city: &str) -> String {
     person.run(&format!("set contact/me/city={city}"));
-    text(&person.run("grant shop contact/me/city --purpose delivery --yes")["grant"])
+    text(&person.run("lend shop contact/me/city --purpose delivery --yes")["grant"])
 }
 
 #[test]

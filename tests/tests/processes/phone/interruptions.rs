@@ -182,7 +182,7 @@ fn the_phone_takes_back_a_shut_laptops_loan_until_it_is_blocked() {
     pair(&grocer, &laptop);
     laptop.run(&format!("relay add {} --yes", counter.relay_url));
     laptop.run("set contact/me/email=ana@example.org");
-    laptop.run("grant Grocer contact/me/email --purpose care --yes");
+    laptop.run("lend Grocer contact/me/email --purpose care --yes");
     counter.lend(&phone);
 
     let mut inviting = laptop.spawn("device add --yes --json");

@@ -142,7 +142,7 @@ fn her_computer_blocks_a_lost_phone_and_ends_its_loans_with_the_sheet() {
         counter.relay_url
     ));
     laptop.run("set contact/me/email=ana@example.org");
-    laptop.run("grant Grocer contact/me/email --purpose care --yes");
+    laptop.run("lend Grocer contact/me/email --purpose care --yes");
     let customer = counter.lend(&phone);
 
     let mut inviting = laptop.spawn("device add --yes --json");

@@ -201,7 +201,7 @@ fn a_merge_needs_a_yes_follows_the_relationship_and_can_be_undone() {
     assert_eq!(peer(), Value::Null);
     evil.run("set company/perrin_merged/name=Perrin");
     assert!(
-        evil.try_run("grant ana company/perrin_merged/name --purpose delivery --mode give --yes")
+        evil.try_run("lend ana company/perrin_merged/name --purpose delivery --mode give --yes")
             .is_err()
     );
     let other = world.person("other");

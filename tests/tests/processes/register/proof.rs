@@ -99,7 +99,7 @@ fn the_screens_agree_on_who_has_what_also_after_a_move() {
         ana.run(&format!("set company/{sender}/proven:boolean=true"));
     }
     pair(&shop, &ana);
-    ana.run("grant shop contact/me/phone --purpose delivery --yes");
+    ana.run("lend shop contact/me/phone --purpose delivery --yes");
     ana.run("revoke shop --yes");
     let mut page = Http::from_login_link(ana.run("open")["url"].as_str().unwrap());
     let today = page.get("/").body;
