@@ -100,8 +100,8 @@ use crate::{
     },
     operations::{feed_updates, relocation::Departure, restore::former_keys::FormerKeys, shared},
     peer::{
-        backlog::Backlog, pairing::Pairings, platform::Platform, quiet_start::StartCause,
-        relationship::Relationship,
+        backlog::Backlog, home_kind, pairing::Pairings, platform::Platform,
+        quiet_start::StartCause, relationship::Relationship,
     },
     sharing::{reading::ReadCache, reassign, usage, usage::UseCounter},
     step::{
@@ -175,6 +175,10 @@ impl Settings {
             platform: Platform::Computer,
             started_by: StartCause::Owner,
         }
+    }
+
+    fn is_company(&self) -> bool {
+        home_kind::runs_as_company(self.kind)
     }
 }
 
@@ -482,7 +486,7 @@ impl EngineState {
         // grants with a `*` are suspended.
         reassign::adopt_rule(tx, self.settings.kind)?;
         self.settings.platform.save(tx)?;
-        if self.settings.kind == NodeKind::Company {
+        if self.settings.is_company() {
             feed_updates::prepare(tx)?;
         }
 

@@ -20,5 +20,6 @@ pub mod refusal;
 pub mod relay;
 pub mod schema;
 pub(crate) mod suggest;
+pub mod target;
 pub mod time;
 pub mod value;

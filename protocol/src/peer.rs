@@ -14,7 +14,7 @@ pub mod domain;
 pub mod doubts;
 pub mod entry_handler;
 pub(crate) mod fallback_addresses;
-mod home_kind;
+pub(crate) mod home_kind;
 pub mod incarnation;
 pub(crate) mod lifecycle;
 pub(crate) mod locality;

@@ -23,7 +23,6 @@ use crate::{
         prekeys::{PrekeyName, Prekeys},
     },
     step::{
-        command::NodeKind,
         effect::{Destination, Effect, RelayAction, Urgency},
         store::StoreResult,
         tx::{StepResult, Tx},
@@ -88,7 +87,7 @@ impl CardPublisher {
 impl EngineState {
     /// Schedules a round at once, if we are a company.
     pub(super) fn publish_cards_soon(&mut self, tx: &Tx<'_>) {
-        if self.settings.kind == NodeKind::Company {
+        if self.settings.is_company() {
             self.card_publisher.schedule(tx.now.running);
         }
     }
@@ -96,6 +95,10 @@ impl EngineState {
     /// Files the cards of all codes at all our relays.
     pub(super) fn publish_cards(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.card_publisher.due_at = None;
+        if !self.settings.is_company() {
+            return Ok(());
+        }
+
         let codes = CodeRow::load_published(tx)?;
         if codes.is_empty() && Prekeys::load(tx)?.is_empty() {
             return Ok(());

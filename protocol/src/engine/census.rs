@@ -14,7 +14,7 @@ use crate::{
     record,
     sharing::grant::Grant,
     step::{
-        command::{Command, Direction, NodeKind, PeerState, Status, StatusView, Ticket},
+        command::{Command, Direction, PeerState, Status, StatusView, Ticket},
         job::ResealRound,
         store::StoreResult,
         table::{Key, Table},
@@ -284,7 +284,7 @@ impl EngineState {
     /// this is a company so large that its storage buckets are resealed one by one on a schedule,
     /// and not right after each deletion.
     pub(super) fn update_census(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        let is_company = self.settings.kind == NodeKind::Company;
+        let is_company = self.settings.is_company();
         match &mut self.census {
             Some(census) => census.apply_writes(tx)?,
             None if is_company && tx.started_job() => self.census = Some(Census::begin(tx)?),

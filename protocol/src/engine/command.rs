@@ -19,6 +19,7 @@ use crate::{
         lookup::PeerLookup,
         path::{Path, Selector},
         refusal::Refusal,
+        target::IS_PHONE_BUILD,
         time::Timestamp,
     },
     operations::{restore, revision, view},
@@ -106,11 +107,38 @@ impl EngineState {
         if self.disk.is_full() && needs_disk_space(&command) {
             return Err(Refusal::DiskFull {}.into());
         }
-        if self.settings.kind == NodeKind::Company {
+        if self.settings.is_company() {
             tx.audit.actor.get_or_insert_with(Actor::default);
         }
 
         let output = match command {
+            // This arm keeps the code of these commands out of a phone's download.
+            AnyCommand::WithActor(..)
+            | AnyCommand::ReadAudit { .. }
+            | AnyCommand::LimitsReached { .. }
+            | AnyCommand::Import { .. }
+            | AnyCommand::UndoImport { .. }
+            | AnyCommand::AddCode { .. }
+            | AnyCommand::AddCheckoutCode { .. }
+            | AnyCommand::Codes { .. }
+            | AnyCommand::ClaimInvitation { .. }
+            | AnyCommand::Invitations { .. }
+            | AnyCommand::CancelInvitations { .. }
+            | AnyCommand::Ask { .. }
+            | AnyCommand::WithdrawAsk { .. }
+            | AnyCommand::Give { .. }
+            | AnyCommand::ReadPeople { .. }
+            | AnyCommand::ReadPerson { .. }
+            | AnyCommand::FindParcel { .. }
+            | AnyCommand::ReadParcel { .. }
+            | AnyCommand::GiveBackParcel { .. }
+            | AnyCommand::ReportUse { .. }
+            | AnyCommand::ChooseOffer { .. }
+            | AnyCommand::TakeChoice { .. }
+                if IS_PHONE_BUILD =>
+            {
+                unreachable!("only the operations of computers send this command")
+            }
             AnyCommand::WithActor(actor, command) => {
                 return self.run_as(tx, ticket, actor, *command);
             }

@@ -33,7 +33,7 @@ impl EngineState {
             return Ok(());
         }
 
-        let audiences = if self.settings.kind == NodeKind::Company {
+        let audiences = if self.settings.is_company() {
             let signers = company_key::signers(tx)?;
             signers.into_iter().map(Audience::Customers).collect()
         } else {

@@ -11,7 +11,6 @@ use crate::{
     peer::relationship::Relationship,
     sharing::agent::Agent,
     step::{
-        command::NodeKind,
         effect::{Channel, Effect, MailboxAudience, Message, SessionRef},
         tx::{StepResult, Tx},
     },
@@ -338,7 +337,7 @@ impl EngineState {
     /// request. Only a company does, over a direct link or at its counter's mailbox. It depends on
     /// the link alone, so that nobody learns which routes exist.
     fn answers_unknown_hellos(&self, link: Link) -> bool {
-        self.settings.kind == NodeKind::Company
+        self.settings.is_company()
             && (!link.is_through_relay()
                 || self.links.mailbox_audience(link) == Some(MailboxAudience::Counter))
     }

@@ -25,7 +25,7 @@ use crate::{
     },
     sharing::{delivery, expiry, grant::Grant},
     step::{
-        command::{Concern, EventKind, NodeKind, PeerState},
+        command::{Concern, EventKind, PeerState},
         effect::SessionRef,
         table::Key,
         tx::{Note, StepResult, Tx},
@@ -336,7 +336,7 @@ impl EngineState {
         }
 
         let waiting_key = Key::peer_to_dial(relationship.id);
-        if self.settings.kind == NodeKind::Company
+        if self.settings.is_company()
             && log::load_own(tx, relationship)?.next_sequence == through + 1
             && tx.has(&waiting_key)?
         {

@@ -20,7 +20,7 @@ use crate::{
         watch_event,
     },
     step::{
-        command::{EventKind, NodeKind},
+        command::EventKind,
         effect::{Channel, Effect, Message, SessionRef},
         store::StoreResult,
         tx::{StepResult, Tx},
@@ -126,8 +126,7 @@ impl EngineState {
             return Ok(is_admitted);
         }
 
-        let is_direct_to_company =
-            self.settings.kind == NodeKind::Company && !link.is_through_relay();
+        let is_direct_to_company = self.settings.is_company() && !link.is_through_relay();
         Ok(is_direct_to_company
             || !self.links.is_dialled_for_others(link, id)
             || self.pairings.was_paired_over(link, id))

@@ -38,7 +38,7 @@ impl EngineState {
     /// Subscribes a company or a gossip carrier to all topics of gossip hints, since any subset
     /// would identify the node. A person dials every peer anyway and needs no hints.
     fn subscribe_to_hints(&self, tx: &mut Tx<'_>) {
-        if self.settings.carrier || self.settings.kind == NodeKind::Company {
+        if self.settings.carrier || self.settings.is_company() {
             tx.push_effect(Effect::Subscribe {
                 topics: (0..TOPICS).collect(),
             });

@@ -182,7 +182,7 @@ impl EngineState {
         // The cells that were just appended may remove a value, so the peer stays on the waiting
         // list until it has them.
         let own = log::load_own(tx, &relationship)?;
-        if self.settings.kind == NodeKind::Company && own.acknowledged + 1 == own.next_sequence {
+        if self.settings.is_company() && own.acknowledged + 1 == own.next_sequence {
             tx.delete(&Key::peer_to_dial(id));
         }
 
@@ -300,8 +300,7 @@ impl EngineState {
         relationship: &Relationship,
     ) -> StepResult<()> {
         let key = Key::peer_to_dial(relationship.id);
-        let needs_listing =
-            self.settings.kind == NodeKind::Company && relationship.can_be_dialled();
+        let needs_listing = self.settings.is_company() && relationship.can_be_dialled();
         if needs_listing && !tx.has(&key)? {
             tx.put(&key, &PeerRef(relationship.id));
         }
@@ -316,7 +315,7 @@ impl EngineState {
         tx: &mut Tx<'_>,
         id: RelationshipId,
     ) -> StepResult<()> {
-        if self.settings.kind == NodeKind::Company
+        if self.settings.is_company()
             && let Some(peer) = Relationship::find(tx, id)?
                 .filter(|peer| peer.their_profile.kind == NodeKind::Company)
             && log::load_own(tx, &peer)?.has_unacknowledged()

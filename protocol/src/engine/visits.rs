@@ -17,7 +17,7 @@ use crate::{
     peer::{capabilities, case::Case, relationship::Relationship},
     sharing::grant::Grant,
     step::{
-        command::{Mode, NodeKind, PeerState},
+        command::{Mode, PeerState},
         effect::{Channel, Effect, Message, SessionRef},
         store::StoreResult,
         tx::{StepResult, Tx},
@@ -127,8 +127,8 @@ impl EngineState {
     /// dismissed the other for lack of room. That is so if we are a company with many sessions, or
     /// the peer has told us when to return.
     pub(super) fn may_be_visiting(&self, peer: RelationshipId) -> bool {
-        let is_nearly_full = self.settings.kind == NodeKind::Company
-            && self.sessions.connected_count() > IDLE_SESSIONS_MAX / 2;
+        let is_nearly_full =
+            self.settings.is_company() && self.sessions.connected_count() > IDLE_SESSIONS_MAX / 2;
         !self.sessions.is_connected(peer)
             && (is_nearly_full || self.dialler.next_visit(peer).is_some())
     }

@@ -35,6 +35,7 @@ use crate::{
     peer::{
         backlog::Backlog,
         case::Case,
+        home_kind,
         incarnation::{
             FormerLog, Incarnation, all_logs, awaits_peer, delete_old_routes, is_peer_log_resumed,
         },
@@ -244,7 +245,7 @@ fn prepare_home(tx: &mut Tx<'_>, kind: NodeKind) -> StoreResult<Option<SigningId
     crate::operations::feed_updates::restart_after_restore(tx)?;
     crate::exchanges::quote_requests::cancel_choices_after_restore(tx)?;
     early_resume::clear(tx);
-    if kind != NodeKind::Company {
+    if !home_kind::runs_as_company(kind) {
         return Ok(None);
     }
 
@@ -321,7 +322,7 @@ fn prepare_relationship(
     }
     breach::resend_after(tx, &relationship, (ended.log, ended.acknowledged))?;
 
-    if kind == NodeKind::Company && relationship.can_be_dialled() {
+    if home_kind::runs_as_company(kind) && relationship.can_be_dialled() {
         tx.put(
             &Key::peer_to_dial(relationship.id),
             &PeerRef(relationship.id),

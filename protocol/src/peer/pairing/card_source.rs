@@ -8,7 +8,7 @@ use super::{
     invitation_index,
 };
 use crate::{
-    model::{id::InvitationId, limits::CARD_RETENTION, time::Timestamp},
+    model::{id::InvitationId, limits::CARD_RETENTION, target::IS_PHONE_BUILD, time::Timestamp},
     peer::{arrival::PlannedAsk, card_key, unreviewed::Unreviewed},
     step::{
         store::{StoreFault, StoreResult},
@@ -39,6 +39,9 @@ pub(crate) struct CardSource {
 impl CardSource {
     /// The code or the company's invitation with this name, if it has a card.
     pub(crate) fn find(tx: &mut Tx<'_>, name: &[u8; 16]) -> StoreResult<Option<Self>> {
+        if IS_PHONE_BUILD {
+            return Ok(None);
+        }
         if let Some(row) = CodeRow::find_by_name(tx, name)? {
             return Self::of_code(tx, row);
         }
@@ -75,6 +78,9 @@ impl CardSource {
 
     /// That of an invitation. `None` for a person's, which tells nothing before its handshake.
     pub(crate) fn of_invitation(tx: &Tx<'_>, id: InvitationId) -> StoreResult<Option<Self>> {
+        if IS_PHONE_BUILD {
+            return Ok(None);
+        }
         let Some(mut row) = tx.get::<InvitationRow>(&Key::invitation(id))? else {
             return Ok(None);
         };

@@ -24,6 +24,7 @@ use crate::{
         local_network::LocalPlace,
         refusal::Refusal,
         relay::RelayUrl,
+        target::IS_PHONE_BUILD,
     },
     peer::{
         arrival::{Arrival, CodeArrival},
@@ -200,6 +201,11 @@ pub(crate) enum Examined {
 
 /// Looks a header up, and opens it if it is new.
 pub(crate) fn examine(tx: &Tx<'_>, header: &[u8]) -> StoreResult<Examined> {
+    // Only a company has prekeys.
+    if IS_PHONE_BUILD {
+        return Ok(Examined::Void);
+    }
+
     let Some(header) = Header::parse(header) else {
         return Ok(Examined::Void);
     };
