@@ -10,10 +10,13 @@ mod peers;
 mod people;
 mod records;
 
-use std::{any::Any, fmt::Debug};
+use std::{
+    any::Any,
+    fmt::{self, Debug},
+};
 
 pub use self::{check_ins::*, events::*, grants::*, peers::*, people::*, records::*};
-use crate::model::{refusal::Refusal, time::Timestamp};
+use crate::model::{refusal::Refusal, target::IS_PHONE_BUILD, time::Timestamp};
 pub use crate::wire::body::{Mode, NodeKind};
 
 /// The number that matches an answer to its command.
@@ -118,7 +121,34 @@ pub trait Output: Any + Debug + Send + Sync {}
 impl<T: Any + Debug + Send + Sync> Output for T {}
 
 /// A command's output on its way back. The caller knows its type.
-pub type AnyOutput = Box<dyn Output>;
+pub type AnyOutput = Box<dyn ErasedOutput>;
+
+/// A type-erased [`Output`].
+pub trait ErasedOutput: Any + Send + Sync {
+    /// Writes it as [`Debug`] does.
+    fn debug_output(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result;
+}
+
+impl<T: Output> ErasedOutput for T {
+    fn debug_output(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        debug_unless_phone(self, f)
+    }
+}
+
+impl Debug for dyn ErasedOutput {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.debug_output(f)
+    }
+}
+
+/// Writes a value for a trait object's [`Debug`]. A phone prints no task and no output, but with
+/// `Debug` as a supertrait it would download that code for each type.
+pub(super) fn debug_unless_phone(value: &impl Debug, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+    if IS_PHONE_BUILD {
+        return f.write_str("..");
+    }
+    value.fmt(f)
+}
 
 /// Casts the type-erased output in a command's answer back to `T`. `None` if it has another type,
 /// which is a bug.

@@ -5,10 +5,13 @@
 //! [`crate::step::command::Command`]. Commands that need the engine's memory, such as sessions or
 //! pairings, are declared in [`crate::step::command`] instead.
 
-use std::{any::Any, fmt::Debug};
+use std::{
+    any::Any,
+    fmt::{self, Debug},
+};
 
 use crate::step::{
-    answer::{AnyOutput, Output},
+    answer::{AnyOutput, Output, debug_unless_phone},
     tx::{StepResult, Tx},
 };
 
@@ -36,7 +39,7 @@ pub trait Rider: Debug + Send + Sync {
 }
 
 /// A type-erased [`Task`].
-pub trait AnyTask: Any + Debug + Send + Sync {
+pub trait AnyTask: Any + Send + Sync {
     /// Calls [`Task::run`], and boxes its output.
     fn run_boxed(self: Box<Self>, tx: &mut Tx<'_>) -> StepResult<AnyOutput>;
 
@@ -45,6 +48,9 @@ pub trait AnyTask: Any + Debug + Send + Sync {
 
     /// See [`Task::AWAITS_DELIVERY`].
     fn awaits_delivery(&self) -> bool;
+
+    /// Writes it as [`Debug`] does.
+    fn debug_task(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result;
 }
 
 impl<T: Task> AnyTask for T {
@@ -60,5 +66,15 @@ impl<T: Task> AnyTask for T {
     /// Whether the task's answer waits for the peers that it wrote entries for.
     fn awaits_delivery(&self) -> bool {
         T::AWAITS_DELIVERY
+    }
+
+    fn debug_task(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        debug_unless_phone(self, f)
+    }
+}
+
+impl Debug for dyn AnyTask {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.debug_task(f)
     }
 }
