@@ -9,6 +9,7 @@ mod documents {
     mod events;
     mod illustrated_guide;
     mod layers;
+    mod phone_operations;
     mod platform;
     mod protocol_sections;
     mod standard_fields;

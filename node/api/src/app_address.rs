@@ -2,7 +2,7 @@
 
 operations! {
     /// The app's address.
-    GET "/v1/app" ShowApp -> AppJson;
+    GET "/v1/app" ShowApp -> AppJson, is_for_computers = true;
 
     /// Sets the app's address, for all shards. Each code and invitation then has a `link`, also the
     /// codes that exist. Printed ones open what they opened before.
@@ -10,10 +10,10 @@ operations! {
         /// An `https` origin, such as `https://app.example`, of 128 bytes at most. It has no path,
         /// since the app only starts at the top of a host.
         url: String,
-    ) -> AppJson;
+    ) -> AppJson, is_for_computers = true;
 
     /// Removes the app's address. A phone's camera opens nothing from the codes shown afterwards.
-    DELETE "/v1/app" RemoveApp -> AppJson;
+    DELETE "/v1/app" RemoveApp -> AppJson, is_for_computers = true;
 }
 
 json_structs! {

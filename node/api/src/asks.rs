@@ -61,7 +61,7 @@ operations! {
         mode: Option<Word<Mode>>,
         /// The name of the company's own terms.
         terms: Option<String>,
-    } -> AskedJson, is_stable = true;
+    } -> AskedJson, is_stable = true, is_for_computers = true;
 
     /// Asks both ways. A company with more than 1,000 customers lists them one after the other.
     GET "/v1/asks" ListAsks {
@@ -109,7 +109,8 @@ operations! {
         is_stable = true;
 
     /// Takes our own ask back.
-    POST "/v1/asks/{id}/withdraw" WithdrawAsk[id] -> DoneJson, is_stable = true;
+    POST "/v1/asks/{id}/withdraw" WithdrawAsk[id] -> DoneJson, is_stable = true,
+        is_for_computers = true;
 }
 
 states! {

@@ -22,7 +22,7 @@ operations! {
         #[schema(value_type = Option<String>)]
         since: Option<OrText<Timestamp>>,
         dry_run: bool,
-    } -> ReportedBreachJson;
+    } -> ReportedBreachJson, is_for_computers = true;
 
     /// The notices that we received, newest first.
     GET "/v1/breaches" ListBreaches -> Items<BreachJson>;

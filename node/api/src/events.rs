@@ -17,7 +17,7 @@ operations! {
             false,
             "The id of the last event that was handled, or `0` to begin with `missed`",
         )],
-        is_stable = true;
+        is_stable = true, is_for_computers = true;
 }
 
 json_structs! {

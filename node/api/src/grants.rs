@@ -136,7 +136,7 @@ operations! {
         peer: Option<String>,
         limit: Option<usize>,
         after: Option<String>,
-    } -> Items<UsedJson>, is_stable = true;
+    } -> Items<UsedJson>, is_stable = true, is_for_computers = true;
 
     /// The totals of the uses that one peer has reported. They cost the same however many these
     /// are.
@@ -149,7 +149,7 @@ operations! {
         path: Option<String>,
         /// A peer's name here
         peer: Option<String>,
-    } -> Items<GrantJson>;
+    } -> Items<GrantJson>, is_for_computers = true;
 }
 
 states! {

@@ -17,7 +17,7 @@ operations! {
         since: Option<OrText<Timestamp>>,
         limit: Option<usize>,
         after: Option<String>,
-    } -> Items<EntryJson>;
+    } -> Items<EntryJson>, is_for_computers = true;
 
     /// What happened last, newest first. Keys, values and addresses that nodes exchange by
     /// themselves are left out.
@@ -29,7 +29,7 @@ operations! {
     GET "/v1/recent" ReadRecent { peer: Option<String>, limit: Option<usize> } -> Items<EntryJson>;
 
     /// Checks chains and signatures of all logs, or of one peer's.
-    GET "/v1/verify" VerifyLogs { peer: Option<String> } -> VerifiedJson;
+    GET "/v1/verify" VerifyLogs { peer: Option<String> } -> VerifiedJson, is_for_computers = true;
 }
 
 states! {

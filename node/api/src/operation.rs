@@ -21,6 +21,8 @@ use crate::{
 /// - The settings are fields of [`Route`].
 /// - An operation is unstable unless it has `is_stable = true`. That setting is a promise to every
 ///   later version: see `docs/reference/compatibility.md`.
+/// - An operation that `allod-app` handles, and that no screen of a phone sends, has
+///   `is_for_computers = true`.
 macro_rules! operations {
     ($(
         $(#[$about:meta])*

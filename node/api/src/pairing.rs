@@ -37,10 +37,12 @@ operations! {
     } -> InvitedJson, is_stable = true;
 
     /// Recent invitations, without their secrets.
-    GET "/v1/invitations" ListInvitations -> Items<InvitationJson>, is_stable = true;
+    GET "/v1/invitations" ListInvitations -> Items<InvitationJson>, is_stable = true,
+        is_for_computers = true;
 
     /// Cancels all that are open.
-    DELETE "/v1/invitations" CancelInvitations -> Items<InvitationJson>, is_stable = true;
+    DELETE "/v1/invitations" CancelInvitations -> Items<InvitationJson>, is_stable = true,
+        is_for_computers = true;
 
     /// Accepts someone's invitation; answers once there are words to compare. A counter code is
     /// refused with the id `code-needs-check-in`, since it begins with `POST /v1/previews`.

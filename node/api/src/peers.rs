@@ -44,7 +44,7 @@ operations! {
         /// 128 bytes at most, and neither `everybody` nor `nobody`. Without it the peer has no
         /// account.
         account: Option<String>,
-    } -> PeerJson;
+    } -> PeerJson, is_for_computers = true;
 
     /// On a company's node: links a customer to one of its customer numbers, or takes the number
     /// away. Records stay about whom they are.
@@ -52,7 +52,7 @@ operations! {
         /// 128 bytes at most, and neither `everybody` nor `nobody`. Without it the peer has no
         /// customer number.
         customer: Option<String>,
-    } -> PeerJson;
+    } -> PeerJson, is_for_computers = true;
 
     /// Tries to reach a peer, or all of them, at once. Answers with how it stands then.
     POST "/v1/sync" SyncPeers {
@@ -77,7 +77,7 @@ operations! {
         /// Only the loan with this id. Other loans for its purpose add the name, phone and email
         /// that it lacks.
         grant: Option<String>,
-    } -> ReadLentJson;
+    } -> ReadLentJson, is_for_computers = true;
 
     /// Closes the relationship: revokes everything, both ways.
     POST "/v1/peers/{name}/forget" ForgetPeer[name] -> ForgottenJson, is_stable = true;

@@ -39,7 +39,7 @@ operations! {
         grant: Option<String>,
         /// A few words for the lender, 128 bytes at most.
         reason: String,
-    } -> ReadLentJson;
+    } -> ReadLentJson, is_for_computers = true;
 }
 
 json_structs! {

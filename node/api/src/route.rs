@@ -21,6 +21,8 @@ pub struct Route {
     pub routing: Routing,
     /// Whether later versions keep the operation, and only add to it. Any other may change or go.
     pub is_stable: bool,
+    /// Whether a phone leaves out the operation's handler, since none of its screens sends it.
+    pub is_for_computers: bool,
 }
 
 /// Which of a company's shards answer an operation. From `Customer` to `FeedDone`, the cases are
@@ -84,6 +86,7 @@ impl Route {
             answer_headers: &[],
             routing: Routing::Own,
             is_stable: false,
+            is_for_computers: false,
         }
     }
 

@@ -35,7 +35,7 @@ operations! {
     ) { replace: bool } -> TermsJson;
 
     /// One set.
-    GET "/v1/terms/{name}" ShowTerms[name] -> TermsJson;
+    GET "/v1/terms/{name}" ShowTerms[name] -> TermsJson, is_for_computers = true;
 
     /// From now on a company has to sign this set before it is lent anything.
     POST "/v1/terms/{name}/default" SetDefaultTerms[name] {
@@ -52,7 +52,8 @@ operations! {
     } -> Letter;
 
     /// From now on this company signs these sets, and no others, without being asked.
-    POST "/v1/accepted-terms" AcceptTerms(terms: Vec<String>) -> Items<TermsJson>;
+    POST "/v1/accepted-terms" AcceptTerms(terms: Vec<String>) -> Items<TermsJson>,
+        is_for_computers = true;
 
     /// Signs a set of terms and sends it to a company.
     POST "/v1/proposals" ProposeTerms(who: String, terms: String) {
@@ -91,7 +92,7 @@ operations! {
         who: Option<String>,
         limit: Option<usize>,
         after: Option<String>,
-    } -> Items<AgreementJson>;
+    } -> Items<AgreementJson>, is_for_computers = true;
 
     /// The receipt of a grant after ISO/IEC TS 27560, as JSON-LD with its context inside.
     GET "/v1/grants/{id}/receipt" ShowReceipt[id] -> Value;

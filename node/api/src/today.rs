@@ -16,13 +16,13 @@ operations! {
     } -> DoneJson;
 
     /// The ids of the items that the person has been notified of.
-    GET "/v1/today/notified" ShowNotifiedItems -> NotifiedItemsJson;
+    GET "/v1/today/notified" ShowNotifiedItems -> NotifiedItemsJson, is_for_computers = true;
 
     /// Replaces these ids, so that no notification is repeated after a restart.
     POST "/v1/today/notified" SetNotifiedItems(
         /// Ids of 16 hexadecimal digits. The first 1,000 are stored.
         ids: Vec<String>,
-    ) -> DoneJson;
+    ) -> DoneJson, is_for_computers = true;
 }
 
 json_structs! {

@@ -38,6 +38,7 @@ use allod_protocol::{
     model::{
         audit::{Actor, LoginId},
         refusal::{Code, Refusal},
+        target::IS_PHONE_BUILD,
         time::Timestamp,
     },
     peer::platform::Platform,
@@ -234,8 +235,9 @@ impl Api {
         self.system().now().wall
     }
 
+    #[inline]
     pub fn is_company(&self) -> bool {
-        self.host.kind == ConfiguredKind::Company
+        !IS_PHONE_BUILD && self.host.kind == ConfiguredKind::Company
     }
 
     pub fn platform(&self) -> Platform {

@@ -10,6 +10,7 @@ use allod_protocol::{
     model::relay::{Category, RelayUrl},
     step::command::Via,
 };
+use futures::FutureExt;
 use maud::{Html, ToHtml, html};
 use strum::IntoEnumIterator;
 
@@ -370,7 +371,7 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
     let peers = context.list_first_page(ListPeers::new()).await?;
     let given = context.load_given_grants(None).await?;
     let codes = if context.is_company() {
-        context.list_first_page(ListCodes::new()).await?
+        context.list_first_page(ListCodes::new()).boxed().await?
     } else {
         Vec::new()
     };

@@ -16,6 +16,8 @@ use allod_messages::{
     fields::{kind_label, split_path},
     rights::{letter_of, path, state_text},
 };
+use allod_protocol::model::target::IS_PHONE_BUILD;
+use futures::FutureExt;
 use maud::{Html, ToHtml, html};
 
 use self::summary::{StateLabel, deadline_text, topic};
@@ -34,12 +36,12 @@ pub fn routes() -> Routes {
         .get("/requests", show_list)
         .get("/requests/{id}", show_request)
         .post("/requests/{id}/withdraw", withdraw)
-        .merge([outcome::routes, queue::routes])
+        .merge([outcome::routes])
 }
 
 async fn show_list(context: PageContext) -> PageResult {
     if context.is_company() {
-        return queue::show_open(context).await;
+        return queue::show_open(context).boxed().await;
     }
 
     let listing = ListRights::new().direction(RequestDirection::Out);
@@ -129,7 +131,11 @@ pub fn sent(requests: &[RequestJson]) -> Html {
 async fn show_request(context: PageContext, id: String) -> PageResult {
     let request = context.call(ShowRight::new(&id)).await?;
     if !request.is_ours() {
-        return queue::show_request(&context, &request, None).await;
+        // Only a company receives requests.
+        if IS_PHONE_BUILD {
+            return Ok(redirect("/requests"));
+        }
+        return queue::show_request(&context, &request, None).boxed().await;
     }
     if let Some(letter) = letter_of(&request) {
         context

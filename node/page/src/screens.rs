@@ -13,10 +13,11 @@ pub mod settings;
 pub mod today;
 
 use crate::framework::{Routes, agenda, help, history, live_updates};
+use allod_protocol::model::target::IS_PHONE_BUILD;
 
 /// The routes of the screens that all devices share.
 pub fn routes() -> Routes {
-    Routes::new().merge([
+    let routes = Routes::new().merge([
         crate::asks::routes,
         crate::breaches::routes,
         crate::devices::routes,
@@ -44,6 +45,11 @@ pub fn routes() -> Routes {
         companies::routes,
         lending::routes,
         settings::routes,
-        live_updates::routes,
-    ])
+    ]);
+
+    // A phone receives no rights requests, and its shell refreshes the screens itself.
+    if IS_PHONE_BUILD {
+        return routes;
+    }
+    routes.merge([crate::rights::queue::routes, live_updates::routes])
 }

@@ -12,6 +12,7 @@ use allod_protocol::{
     operations::customer_list::{FinishLinking, Label, LinkByNumber, ListNumbersToLink, Renumber},
     step::command::Command,
 };
+use futures::FutureExt;
 
 use super::refresh_and_run;
 use crate::server::{Api, Reply, input::parse_record_path};
@@ -35,7 +36,8 @@ pub async fn link_queued(api: &Api) -> Reply<()> {
     }
 
     // The links are no act of the employee or the program whose request happens to come next.
-    api.unattributed().run_to_completion(drain_queue).await
+    let api = api.unattributed();
+    api.run_to_completion(drain_queue).boxed().await
 }
 
 async fn drain_queue(api: Api) -> Reply<()> {

@@ -15,6 +15,7 @@ use allod_protocol::{
     step::command::{self, Mode, Page, Usage},
 };
 use allod_text::{json, time_text};
+use futures::FutureExt;
 use jiff::tz::TimeZone;
 
 use crate::{
@@ -49,7 +50,7 @@ async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<Dealin
 
     let dealings = api.output(ReadPeerOverview(name.clone())).await?.into();
     let chosen = if api.is_company() {
-        load_chosen_offers(&api, name).await?
+        load_chosen_offers(&api, name).boxed().await?
     } else {
         Vec::new()
     };

@@ -7,7 +7,10 @@ use std::sync::Arc;
 
 use allod_api::{Items, MergedItems, Operation, Raw};
 use allod_core::failure::Failure;
-use allod_protocol::step::command::{Answer, Command};
+use allod_protocol::{
+    model::target::IS_PHONE_BUILD,
+    step::command::{Answer, Command},
+};
 use axum::{
     Json, Router,
     extract::FromRequestParts,
@@ -15,6 +18,7 @@ use axum::{
     response::{IntoResponse, Response},
     routing::{MethodFilter, on},
 };
+use futures::FutureExt;
 use serde::Serialize;
 
 use super::{
@@ -59,6 +63,8 @@ pub struct Routes {
 
 impl Routes {
     /// Adds the route of the operation that `handler` takes. `name` stands for it in the audit.
+    ///
+    /// A phone's build skips an operation that is for computers, and so lacks its handler.
     #[must_use]
     pub fn with<O: Operation, X>(
         self,
@@ -66,6 +72,10 @@ impl Routes {
         name: &'static str,
         handler: impl Handler<O, X>,
     ) -> Self {
+        if const { IS_PHONE_BUILD && O::ROUTE.is_for_computers } {
+            return self;
+        }
+
         self.with_erased(
             OperationEntry::for_operation::<O>(tag, name),
             handler.erase(),
@@ -95,8 +105,10 @@ impl Routes {
         // Extracting the parts alone would copy them, and with them a large body.
         let serve = move |api: Api, request: axum::extract::Request| async move {
             let (parts, _) = request.into_parts();
-            if api.login().is_some() {
-                return super::logins::serve(api, parts, entry, handler).await;
+            if !IS_PHONE_BUILD && api.login().is_some() {
+                return super::logins::serve(api, parts, entry, handler)
+                    .boxed()
+                    .await;
             }
             handler(api, parts, entry).await
         };

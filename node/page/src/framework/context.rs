@@ -4,7 +4,7 @@ use std::{sync::Arc, time::Duration};
 
 use allod_api::Url;
 use allod_client::Client;
-use allod_protocol::back_office::staff::Role;
+use allod_protocol::{back_office::staff::Role, model::target::IS_PHONE_BUILD};
 use axum::{
     extract::FromRequestParts,
     http::{HeaderMap, Method, Uri, request::Parts},
@@ -97,8 +97,9 @@ impl PageContext {
     }
 
     /// Whether this is a company's page.
+    #[inline]
     pub fn is_company(&self) -> bool {
-        locale().for_company
+        !IS_PHONE_BUILD && locale().for_company
     }
 
     /// Whether the user may serve customers, which anybody may but an employee with the role
@@ -117,8 +118,9 @@ impl PageContext {
             .is_none_or(|employee| employee.role == Role::Owner)
     }
 
+    #[inline]
     pub fn is_phone(&self) -> bool {
-        self.page.host().phone().is_some()
+        IS_PHONE_BUILD || self.page.host().phone().is_some()
     }
 
     /// The phone's app, for the screens that only it routes.

@@ -7,6 +7,7 @@
 use allod_api::{CustomerNameJson, KnownNameJson, PeerJson, ShowCustomerNames, ThreadJson};
 use allod_messages::{customers, fields};
 use allod_protocol::peer::petname::strip_badges;
+use futures::FutureExt;
 use itertools::Itertools;
 use maud::{Html, html};
 
@@ -67,7 +68,7 @@ impl CustomerNames {
         }
 
         let request = ShowCustomerNames::new(nameless);
-        Ok(Self(context.list_optional(request).await?))
+        Ok(Self(context.list_optional(request).boxed().await?))
     }
 
     /// Whether any of the names is lent.
