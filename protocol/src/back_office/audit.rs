@@ -22,6 +22,7 @@ use crate::{
         limits::{SHORT_TEXT_MAX_BYTES, USED_REPORT_EVERY},
         purpose::Purpose,
         refusal::Refusal,
+        target::IS_PHONE_BUILD,
         time::Timestamp,
     },
     peer::{relationship::Relationship, subject},
@@ -271,7 +272,7 @@ impl AuditBuffer {
     /// Moves the buffered audit lines to the store, and deletes some stored lines that have
     /// expired.
     pub(crate) fn flush(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        if self.since.take().is_none() {
+        if IS_PHONE_BUILD || self.since.take().is_none() {
             return Ok(());
         }
 

@@ -9,7 +9,7 @@ use crate::{
         systems,
         systems::System,
     },
-    model::{id::CodeId, refusal::Refusal, time::Timestamp},
+    model::{id::CodeId, refusal::Refusal, target::IS_PHONE_BUILD, time::Timestamp},
     peer::{
         domain,
         pairing::code::CodeRow,
@@ -110,6 +110,11 @@ pub(crate) fn suspend_until_reviewed(tx: &mut Tx<'_>) -> StoreResult<()> {
 /// # Errors
 /// `StoreFault` if the store fails or is damaged.
 pub fn load_pending(tx: &Tx<'_>) -> StoreResult<PendingReview> {
+    // A phone restores no company, and shows no review.
+    if IS_PHONE_BUILD {
+        return Ok(PendingReview::default());
+    }
+
     let unreviewed = Unreviewed::load_or_default(tx)?;
     let system_names = System::load_all(tx)?.into_iter().map(|system| system.name);
     let mut keys = api_keys::load_all(tx)?;
