@@ -24,32 +24,14 @@ ask-everybody-busy = Allod is still sending a request to all your customers. It 
     .try = the same command in a minute
 ask-everybody-stopped = The disk is full, so Allod stopped after asking { $count } of your customers.
     .try = free up some space, then run it again; no one will be asked twice
-cli-ask-no-value = You need to fill in { $missing } before you can lend it.
-    .try = { $has-lent ->
-        [yes] allod request answer { $ask } { $lent }
-       *[no] allod set { $path }
-    }
-cli-nothing-asked = Name at least one detail to ask for.
-    .try = allod ask NAME contact/me/email --purpose PURPOSE
-cli-nothing-chosen = You didn’t choose anything from request { $ask }.
-    .try = allod request decline { $ask }
 node-may-be-impostor = Nothing was lent, because { $peer } may be posing as someone else. If you trust it, name each detail that you lend.
-    .try = allod request show { $ask }
-answer-may-be-impostor = Nothing was lent, because { $peer } may be posing as someone else. If you trust it, name each detail with --only.
     .try = allod request show { $ask }
 
 ## Output.
 
-answer-optional-ask = Lend { $selector } too? It’s optional.
-answer-delicate-ask = { $selector } is sensitive. Lend it anyway?
-answer-delicate-left-out = { $selector } is sensitive, so it stays with you. It’s only lent if you name it with --only.
 answer-who = { $peer } asks for { $selectors }.
 answer-reason = reason: "{ $reason }"
 answer-benefit = what you get: "{ $benefit }"
-asked-of-you = { $peer } asks for { $count } { $count ->
-    [one] detail
-   *[other] details
- }: allod request list
 asks-wait = { $count } requests for details are waiting for your response: allod request list
 optional = { $selector } (optional)
 ask-sent = { $peer } has received your request ({ $ask }).
@@ -81,20 +63,11 @@ ask-everybody-goes-on = Allod is asking them one by one. It will continue even i
 ask-withdrawn = You withdrew request { $ask }.
 decline-done = You said no to request { $ask }. Nothing was lent.
 ask-alike = { $selector } is empty, but you have "{ $value }" at { $there }. To copy it for { $peer }: allod set { $line }
-ask-alike-copy = { $peer } asks for { $selector }, which is empty. You have "{ $value }" at { $there }. Copy it to { $selector }?
 would-leave = This is what { $peer } would get.
 asks-next = To lend it: allod request answer { $ask }. To say no: allod request decline { $ask }
-asks-next-part = To lend what you have: allod request answer { $ask } { $lent }. To say no: allod request decline { $ask }
 no-value-yet = (no value yet)
 answer-left-out = { $selector } is left out because it has no value yet.
 no-asks = There are no requests for details.
-ask-direction-in = to you
-ask-direction-out = from you
-ask-state-open = open
-ask-state-granted = accepted
-ask-state-partly = partly accepted
-ask-state-declined = declined
-ask-state-withdrawn = withdrawn
 
 ## Events and history.
 

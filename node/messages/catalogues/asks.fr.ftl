@@ -24,32 +24,14 @@ ask-everybody-busy = Allod envoie encore une demande à tous vos clients, et en 
     .try = la même commande dans une minute
 ask-everybody-stopped = Le disque est plein : Allod s’est arrêté après avoir sollicité { $count } de vos clients.
     .try = faites de la place, puis recommencez : personne ne reçoit la demande deux fois
-cli-ask-no-value = Avant de prêter, il vous faut renseigner { $missing }.
-    .try = { $has-lent ->
-        [yes] allod request answer { $ask } { $lent }
-       *[no] allod set { $path }
-    }
-cli-nothing-asked = Indiquez au moins une information à demander.
-    .try = allod ask NOM contact/me/email --purpose FINALITÉ
-cli-nothing-chosen = Vous n’avez rien choisi dans la demande { $ask }.
-    .try = allod request decline { $ask }
 node-may-be-impostor = Rien n’a été prêté, car { $peer } se fait peut-être passer pour un autre. Si vous avez confiance, nommez chaque information que vous prêtez.
-    .try = allod request show { $ask }
-answer-may-be-impostor = Rien n’a été prêté, car { $peer } se fait peut-être passer pour un autre. Si vous avez confiance, nommez chaque information avec --only.
     .try = allod request show { $ask }
 
 ## Affichage.
 
-answer-optional-ask = Prêter aussi { $selector } ? C’est facultatif.
-answer-delicate-ask = { $selector } est une information sensible. La prêter quand même ?
-answer-delicate-left-out = { $selector } est une information sensible et reste chez vous. Elle n’est prêtée que si vous la nommez avec --only.
 answer-who = { $peer } vous demande { $selectors }.
 answer-reason = motif : « { $reason } »
 answer-benefit = ce que vous y gagnez : « { $benefit } »
-asked-of-you = { $peer } vous demande { $count } { $count ->
-    [one] information
-   *[other] informations
- } : allod request list
 asks-wait = { $count } demandes d’informations attendent votre réponse : allod request list
 optional = { $selector } (facultatif)
 ask-sent = { $peer } a reçu votre demande ({ $ask }).
@@ -81,20 +63,11 @@ ask-everybody-goes-on = Allod l’envoie à un client après l’autre. Il conti
 ask-withdrawn = Vous avez retiré la demande { $ask }.
 decline-done = Vous avez dit non à la demande { $ask }. Rien n’est prêté.
 ask-alike = { $selector } est vide, mais vous avez « { $value } » dans { $there }. Pour le recopier pour { $peer } : allod set { $line }
-ask-alike-copy = { $peer } vous demande { $selector }, et vous n’y avez rien. Dans { $there }, vous avez « { $value } ». Le copier dans { $selector } ?
 would-leave = Voici ce que recevrait { $peer }.
 asks-next = Pour le prêter : allod request answer { $ask }. Pour dire non : allod request decline { $ask }
-asks-next-part = Pour prêter ce que vous avez : allod request answer { $ask } { $lent }. Pour dire non : allod request decline { $ask }
 no-value-yet = (à renseigner)
 answer-left-out = { $selector } est encore vide et ne sera pas prêté.
 no-asks = Il n’y a aucune demande d’informations.
-ask-direction-in = reçue
-ask-direction-out = envoyée
-ask-state-open = en attente
-ask-state-granted = acceptée
-ask-state-partly = acceptée en partie
-ask-state-declined = refusée
-ask-state-withdrawn = retirée
 
 ## Événements et historique.
 

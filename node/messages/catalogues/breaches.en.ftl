@@ -5,36 +5,14 @@ watching-bad-breach = A report must say what leaked and what happened, and the l
 
 ## Output.
 
-watching-touched = { $count ->
-        [0] No one lent you these details during that period, so no one was told.
-        [one] The leak affects one person.
-       *[other] The leak affects { $count } people.
-    }
-watching-ask = { $count ->
-        [one] Send “{ $text }” to one person?
-       *[other] Send “{ $text }” to { $count } people?
-    }
-watching-told = Your report has reached { $peers }.
-watching-queued = It hasn’t reached { $peers } yet. Allod will keep trying, but tell them another way too.
-watching-undelivered = Nothing was sent to { $peers }.
-watching-authority = Allod doesn’t notify your data protection authority. You may have to do this within 72 hours of finding out about the leak.
-watching-none = No company has reported a data leak.
-watching-reported = { $peer } reported a data leak ({ $when }): “{ $text }”
 watching-things = Someone else may have { $things }.
-watching-loans = Loans affected: { $loans }
 watching-since = The leak began on { $day }.
 watching-advice-messages = Be wary of calls and messages that seem to come from { $peer }. Never give anyone a code or password.
 watching-advice-bank = Tell your bank, and check your statements for payments you don’t recognise.
 watching-advice-identity = Look out for contracts taken out in your name. If you find one, take this report to the police.
 watching-advice-others = Tell the people whose details you lent.
-watching-take-back = To take it back: { $line }
-watching-access = To ask what data it holds on you: allod letter write { $name } access
-watching-erase = To ask it to delete that data: allod letter write { $name } erase
-watching-close = When you’ve dealt with it: allod company breach done { $id }
 watching-done = Allod won’t remind you about this leak again. The report stays in your history.
-watching-unusual = More than usual: { $peer } used your details { $count } times in { $month }. The usual number is { $usual } a month.
 watching-question = You used my data { $count } times in { $month }, compared with { $usual } in a typical month. When did you use it, what did you use it for, and who received it?
-watching-ask-why = To ask why: { $line }
 
 ## Events.
 

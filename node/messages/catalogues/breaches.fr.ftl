@@ -5,36 +5,14 @@ watching-bad-breach = Un signalement doit dire ce qui a fuité et ce qui s’est
 
 ## Output.
 
-watching-touched = { $count ->
-        [0] Personne ne vous a prêté ces informations sur cette période : rien n’a été envoyé.
-        [one] La fuite touche une personne.
-       *[other] La fuite touche { $count } personnes.
-    }
-watching-ask = { $count ->
-        [one] Envoyer « { $text } » à { $count } personne ?
-       *[other] Envoyer « { $text } » à { $count } personnes ?
-    }
-watching-told = Votre signalement est parvenu à { $peers }.
-watching-queued = Il n’est pas encore parvenu à { $peers }. Allod réessaie ; utilisez aussi un autre moyen.
-watching-undelivered = Rien n’a été envoyé à { $peers }.
-watching-authority = Allod ne prévient pas votre autorité de protection des données. Vous devez peut-être le faire, dans les 72 heures après la découverte.
-watching-none = Aucune entreprise n’a signalé de fuite de données.
-watching-reported = { $peer } a signalé une fuite de données ({ $when }) : « { $text } »
 watching-things = Quelqu’un d’autre a peut-être { $things }.
-watching-loans = Prêts concernés : { $loans }
 watching-since = La fuite a commencé le { $day }.
 watching-advice-messages = Méfiez-vous des appels et des messages dont l’auteur semble être { $peer }. Ne donnez ni code ni mot de passe.
 watching-advice-bank = Prévenez votre banque, et cherchez dans vos relevés des paiements inconnus.
 watching-advice-identity = Surveillez les contrats ouverts à votre nom. Si vous en trouvez un, portez plainte avec ce signalement.
 watching-advice-others = Prévenez les personnes dont vous avez prêté les informations.
-watching-take-back = Pour reprendre : { $line }
-watching-access = Pour demander ce qu’elle a sur vous : allod letter write { $name } access
-watching-erase = Pour en demander l’effacement : allod letter write { $name } erase
-watching-close = Quand c’est réglé : allod company breach done { $id }
 watching-done = Allod ne vous rappellera plus cette fuite. Le signalement reste dans votre historique.
-watching-unusual = Plus que d’habitude : { $peer } a utilisé vos informations { $count } fois en { $month }, contre { $usual } par mois d’ordinaire.
 watching-question = Vous avez utilisé mes données { $count } fois en { $month }, contre { $usual } par mois en temps normal. Quand, dans quel but, et qui les a reçues ?
-watching-ask-why = Pour demander pourquoi : { $line }
 
 ## Events.
 

@@ -17,7 +17,6 @@ several-purposes = { $peer } lends you { $path } for several purposes: { $purpos
     .try = allod get { $path } --from { $peer } --purpose PURPOSE
 mixed-address = { $peer } lent you these parts of an address at different times, so they may belong to different addresses.
     .try = allod get { $record } --from { $peer }
-loan-older-entries = Older entries or uses are left out. To see them all: allod log { $peer }, and allod loans used { $peer }
 other-purpose = { $peer } lends you { $path } for { $purposes }, not for { $purpose }.
     .try = allod ask { $peer } { $path } --purpose { $purpose }
 given-back = You gave { $path } back to { $peer } on { $at }.
@@ -69,41 +68,21 @@ bad-selection = You can lend or ask for between 1 and { $most } details at a tim
     .try = a path like contact/me/email, or transaction/*/amount for all amounts
 lent-not-heard = You haven’t heard from { $peer } since your data was restored. It may have taken this back in the meantime.
     .try = again when { $peer } is online (allod peer list)
-cli-revoke-selectors-of-peer = { $grant } refers to a whole loan. To take back part of it, give the name of whoever has it.
-    .try = allod take-back NAME PATH
-cli-revoke-needs-peer = Say who you want to take { $path } back from.
-    .try = allod loans --given, then allod take-back NAME { $path }
 
 ## Output.
 
 leaving = This is what { $peer } will get.
-leaving-nothing-yet = (nothing yet; anything you add later will be sent too)
-leaving-more = and { $count } more
-leaving-more-at-least = and at least { $count } more
-leaving-purpose = for: { $purpose }
-leaving-until = until: { $until }
-leaving-no-end = until: you take it back
-leaving-mode-follow = If you change these, { $peer } gets the new version too.
-leaving-mode-once = { $peer } gets these as they are now, without any later changes.
-leaving-mode-reference = { $peer } doesn’t keep a copy and asks this computer each time. It can still write down what it reads.
 grant-ask = Lend this to { $peer }?
 grant-done = Lent to { $peer } until you take it back: { $selectors } ({ $grant }).
-grant-done-until = Lent to { $peer } until { $until }: { $selectors } ({ $grant }).
 grant-take-back = To take it back: allod take-back { $grant }
 older-loan-title = Older loans
 older-loan-end = End your older loan
 older-loan-goes-on = Otherwise it goes on lending { $things } { $purpose }, { $until }.
 older-loan-passed = It includes passing details to { $names }.
 older-loan-check = Nothing is lent yet. An older loan would go on beside this one: end it below, or keep it.
-older-loan-until = An older loan to { $peer } goes on until { $until }: { $things } ({ $purpose }).
-older-loan-no-end = An older loan to { $peer } goes on until you take it back: { $things } ({ $purpose }).
 older-loan-end-ask = End that loan when you lend this?
-leaving-mode-give = { $peer } keeps these permanently and gets later changes too. You can stop the changes, but you can’t take anything back.
-gift-no-end = until: you stop it
 gift-ask = Give this to { $peer } permanently?
 gift-done = Given to { $peer } to keep: { $selectors } ({ $grant }).
-gift-needs-yes = It only counts once { $peer } has accepted it. To see whether it’s been refused: allod loans show { $grant }
-gift-not-taken = { $peer } doesn’t accept gifts of this kind from you. It refused this one and didn’t keep any of it. Give it again once it has agreed to accept them.
 gift-stop = To stop later changes: allod take-back { $grant }
 gift-stopped = { $peer } won’t get any more updates to { $things }, but keeps what it has already received.
 gift-refused = You no longer get { $things } from { $peer }.
@@ -117,18 +96,7 @@ give-back-done = You gave { $things } back to { $peer }, and can no longer read 
 give-back-told = { $peer } has been told.
 give-back-queued = { $peer } will be told as soon as possible.
 access-given = You gave { $thing } to { $peer } to keep.
-access-given-to-us = { $peer } gave you { $thing } to keep.
-gift-direction-given = you give
-gift-direction-held = given to you
-grant-state-returned = given back
-grant-state-refused = refused
-grant-state-stopped = stopped
 mode-give = to keep, with later changes
-revoke-ask = Take all of this back from { $peer }?
-revoke-done = { $peer } no longer gets { $things }.
-revoke-done-undelivered = { $peer } won’t get { $things }. This device hadn’t sent it yet.
-revoke-still-lent = { $peer } can still read { $thing } because you lent it twice.
-    .try = allod take-back { $grant }
 revoke-heard = { delivery-word-delivered }. { $peer } hasn’t yet said it has removed its copy.
 revoke-purge-confirmed = { delivery-word-confirmed }. { $peer } says it has removed its copy.
 revoke-away = { delivery-keep-open } { $peer } will be told as soon as they can be reached.
@@ -136,16 +104,11 @@ revoke-relayed = { delivery-word-relayed }. A relay can lose a message, so open 
 revoke-relayed-failing = { delivery-word-relayed }, but Allod can’t use { $relay } right now. { $peer } may not get it from there.
 revoke-relayed-copy = { delivery-word-relayed }. { $peer } may already have it: while another copy of your data is running, that one may get the confirmation.
 revoke-doubted = { delivery-keep-open } { $peer } says it restored a backup, so its answer only counts once that’s confirmed.
-revoke-readable = { $peer } can read its copy until { $until } at the latest.
-revoke-everything = You’ve taken everything back from { $peer }, including what another copy of your data has lent.
 loans-unlisted = This copy of your data may not list all that { $peer } gets from you. Taking everything back ends the rest too.
     .try = allod take-back { $peer }
 loans-all-taken-back = { delivery-word-delivered }: you took everything back from { $peer } on { $day }. This copy of your data can’t show whether another has lent anything since.
 page-take-back-since = End any loans made since
-revoke-everything-ask = This copy of your data may not list all your loans. Take everything back from { $peer }?
 revoke-anything = anything
-revoke-limits = { $peer } may remember what it has already read.
-revoke-downloaded = { $peer } downloaded some of this as a file, which it may still have. Its Allod asks it to delete the file, but can’t delete the file itself.
 used-downloaded = { $count ->
         [one] downloaded as a file once
        *[other] downloaded as a file { $count } times
@@ -162,52 +125,19 @@ access-has = { $peer } gets { $thing } { $has-until ->
  }
 access-suspended = { $peer } has { $thing } but isn’t getting updates, because your loans to it are paused.
 access-had = { $peer } had { $thing } until { $ended } and may remember it.
-access-had-and-has = { $peer } had { $thing } until { $ended } and may remember it. It hasn’t yet said it has removed its copy.
 access-undelivered = { $peer } hasn’t been told that it no longer gets { $thing }. { $reading ->
     [until] It can still read its copy until { $readable } at the latest.
     [over] Its access to its copy expired on { $readable }.
    *[open] It can read its copy until it’s been told.
  }
-access-ended-early = { $peer } had { $thing } and may remember it. This computer’s clock was ahead, so the loan ended before { $until }. You can lend it again.
 access-held = { $peer } lends you { $thing }.
-used-by-them = read { $count } { $count ->
-    [1] time
-   *[other] times
- }
 used-kept = kept in its own database; reads there aren’t counted
-used-kept-by-us = kept in your own database; reads there aren’t counted
-used-by-us = you read it { $count } { $count ->
-    [1] time
-   *[other] times
- }
 purge-confirmed = removed, they say
-purge-said = { $peer } said on { $at } that it had removed its copy.
-purge-not-said = { $peer } hasn’t yet said it has removed its copy.{ $has-until ->
-    [yes] {" "}It can read it until { $until } at the latest.
-   *[no] {""}
- }
-purge-undelivered = not delivered yet
-purge-unconfirmed-undelivered = { $peer } hasn’t been told yet. { $reading ->
-    [until] It can still read its copy until { $readable } at the latest.
-    [over] Its access to its copy expired on { $readable }.
-   *[open] It can read its copy until it’s been told.
- }
-purge-heard = told, not confirmed in writing
-purge-lost = lost in a restore, not confirmed
 purge-unconfirmed-heard = { $peer } has been told, but hasn’t confirmed in writing that it has removed its copy.
 purge-unconfirmed-lost = { $peer } has had no record of this since its data or yours was restored. It hasn’t confirmed that it has removed its copy, and may still have one elsewhere.
-purge-unanswered = never answered, not confirmed
 purge-unconfirmed-unanswered = This loan has ended, and its end is at the relay. { $peer } never answered your scan, so Allod can’t confirm that it has no copy.
-purge-by-us = you removed it
-purge-awaited = removal not confirmed
-purge-none = {""}
 direction-given = you lend
 direction-held = lent to you
-grant-state-active = active
-grant-state-suspended = paused
-grant-state-revoked = taken back
-grant-state-expired = ended as agreed
-grant-state-early = ended early (clock was wrong)
 mode-follow = with later changes
 mode-once = as it is now
 mode-reference = read here each time
@@ -286,7 +216,6 @@ help-loans-give-back = Give back what you were lent, or refuse a gift from a com
 help-loans-give-back-remove = Also remove the values that were given, except those you changed
 help-loans-access = Show who has a detail, or what you and someone else lend each other
 help-loans-access-target = A path like contact/me/email, or the name of a company or a person
-grant-state-lapsed = lapsed
 lapse-ahead = Lapses on { $day } unless you open Allod by then.
 lapse-ahead-shop = Lapses on { $day } unless they open Allod by then.
 lapse-past = Lapsed on { $day }. It resumes once Allod reaches them.

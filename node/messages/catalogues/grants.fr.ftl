@@ -17,7 +17,6 @@ several-purposes = { $peer } vous prête { $path } pour plusieurs finalités : 
     .try = allod get { $path } --from { $peer } --purpose FINALITÉ
 mixed-address = { $peer } vous a prêté ces éléments à des dates différentes : ils ne forment peut-être pas une même adresse.
     .try = allod get { $record } --from { $peer }
-loan-older-entries = Des entrées ou des utilisations plus anciennes ne sont pas affichées. Pour tout voir : allod log { $peer }, puis allod loans used { $peer }
 other-purpose = { $peer } vous prête { $path } pour { $purposes }, pas pour { $purpose }.
     .try = allod ask { $peer } { $path } --purpose { $purpose }
 given-back = Vous avez rendu { $path } à { $peer } le { $at }.
@@ -69,41 +68,21 @@ bad-selection = Vous pouvez prêter ou demander de 1 à { $most } informations �
     .try = un chemin comme contact/me/email, ou transaction/*/amount pour tous les montants
 lent-not-heard = { $peer } n’a pas donné de nouvelles depuis la restauration de vos données. Ce prêt a pu être repris entre-temps.
     .try = de nouveau quand { $peer } sera en ligne (allod peer list)
-cli-revoke-selectors-of-peer = { $grant } désigne un prêt entier. Pour n’en reprendre qu’une partie, indiquez qui l’a.
-    .try = allod take-back NOM CHEMIN
-cli-revoke-needs-peer = Indiquez à qui vous voulez reprendre { $path }.
-    .try = allod loans --given, puis allod take-back NOM { $path }
 
 ## Affichage.
 
 leaving = Voici ce que va recevoir { $peer }.
-leaving-nothing-yet = (rien pour l’instant ; ce que vous ajouterez sera envoyé aussi)
-leaving-more = et { $count } de plus
-leaving-more-at-least = et au moins { $count } de plus
-leaving-purpose = pour : { $purpose }
-leaving-until = jusqu’au : { $until }
-leaving-no-end = jusqu’à ce que vous le repreniez
-leaving-mode-follow = Si vous les changez, { $peer } reçoit aussi la nouvelle version.
-leaving-mode-once = { $peer } les reçoit telles qu’elles sont, sans les changements à venir.
-leaving-mode-reference = { $peer } n’en garde pas de copie et interroge cet ordinateur à chaque fois. Rien n’empêche de noter ce qui est lu.
 grant-ask = Prêter ceci à { $peer } ?
 grant-done = Prêté à { $peer } jusqu’à ce que vous le repreniez : { $selectors } ({ $grant }).
-grant-done-until = Prêté à { $peer } jusqu’au { $until } : { $selectors } ({ $grant }).
 grant-take-back = Pour le reprendre : allod take-back { $grant }
 older-loan-title = Prêts précédents
 older-loan-end = Mettre fin à votre prêt précédent
 older-loan-goes-on = Sinon, vous continuez de prêter { $things } { $purpose }, { $until }.
 older-loan-passed = Ce prêt permet une transmission à { $names }.
 older-loan-check = Rien n’est encore prêté. Un prêt précédent continuerait à côté de celui-ci : mettez-y fin ci-dessous, ou gardez-le.
-older-loan-until = Un prêt précédent à { $peer } continue jusqu’au { $until } : { $things } ({ $purpose }).
-older-loan-no-end = Un prêt précédent à { $peer } continue jusqu’à ce que vous le repreniez : { $things } ({ $purpose }).
 older-loan-end-ask = Mettre fin à ce prêt en faisant le nouveau ?
-leaving-mode-give = { $peer } les garde pour de bon et reçoit aussi les changements. Vous pourrez arrêter les mises à jour, mais vous ne pourrez rien reprendre.
-gift-no-end = jusqu’à ce que vous l’arrêtiez
 gift-ask = Donner ceci à { $peer } pour de bon ?
 gift-done = Donné à { $peer } pour de bon : { $selectors } ({ $grant }).
-gift-needs-yes = Cela ne comptera chez { $peer } qu’après son accord. Pour voir si c’est refusé : allod loans show { $grant }
-gift-not-taken = { $peer } ne prend pas ces informations de votre part : tout a été refusé, rien n’a été gardé. Redonnez-les après son accord.
 gift-stop = Pour arrêter les mises à jour : allod take-back { $grant }
 gift-stopped = { $peer } ne reçoit plus de mises à jour pour { $things }, et garde ce qui est arrivé.
 gift-refused = Vous ne recevez plus ce que vous donnait { $peer } : { $things }.
@@ -117,18 +96,7 @@ give-back-done = Vous avez rendu { $things } à { $peer } et n’y avez plus acc
 give-back-told = { $peer } est au courant.
 give-back-queued = { $peer } l’apprendra dès que possible.
 access-given = Vous avez donné { $thing } à { $peer } pour de bon.
-access-given-to-us = { $peer } vous a donné { $thing } pour de bon.
-gift-direction-given = vous donnez
-gift-direction-held = on vous donne
-grant-state-returned = rendu
-grant-state-refused = refusé
-grant-state-stopped = arrêté
 mode-give = pour de bon, avec les changements à venir
-revoke-ask = Reprendre tout ceci à { $peer } ?
-revoke-done = { $peer } ne reçoit plus { $things }.
-revoke-done-undelivered = { $peer } ne reçoit pas { $things } : cet appareil n’avait encore rien envoyé.
-revoke-still-lent = { $peer } peut encore lire { $thing }, que vous aviez prêté deux fois.
-    .try = allod take-back { $grant }
 revoke-heard = { delivery-word-delivered }. { $peer } n’a pas encore dit avoir supprimé sa copie.
 revoke-purge-confirmed = { delivery-word-confirmed }. { $peer } dit avoir supprimé sa copie.
 revoke-away = { delivery-keep-open } { $peer } l’apprendra dès que la liaison reprendra.
@@ -136,16 +104,11 @@ revoke-relayed = { delivery-word-relayed }. Un relais peut perdre un message : r
 revoke-relayed-failing = { delivery-word-relayed }, mais Allod ne peut pas utiliser { $relay } pour le moment. { $peer } risque de ne pas le recevoir par là.
 revoke-relayed-copy = { delivery-word-relayed }. { $peer } l’a peut-être déjà reçu : tant qu’une autre copie de vos données tourne, la confirmation peut arriver là-bas.
 revoke-doubted = { delivery-keep-open } { $peer } dit avoir restauré une sauvegarde : sa réponse ne comptera qu’une fois cela confirmé.
-revoke-readable = { $peer } peut lire sa copie jusqu’au { $until } au plus tard.
-revoke-everything = Vous avez tout repris à { $peer }, y compris ce qu’une autre copie de vos données a prêté.
 loans-unlisted = Cette copie de vos données ne connaît peut-être pas tout ce que reçoit { $peer }. Tout reprendre met aussi fin au reste.
     .try = allod take-back { $peer }
 loans-all-taken-back = { delivery-word-delivered } : vous avez tout repris à { $peer } le { $day }. Cette copie de vos données ignore si une autre a prêté quelque chose depuis.
 page-take-back-since = Mettre fin aux prêts faits depuis
-revoke-everything-ask = Cette copie de vos données ne connaît peut-être pas tous vos prêts. Tout reprendre à { $peer } ?
 revoke-anything = rien
-revoke-limits = { $peer } peut se souvenir de ce qui a été lu avant.
-revoke-downloaded = { $peer } en a téléchargé une partie dans un fichier, qui peut subsister. Son Allod lui demande de supprimer ce fichier, mais ne peut pas le faire à sa place.
 used-downloaded = { $count ->
         [one] téléchargé dans un fichier, une fois
        *[other] téléchargé dans un fichier, { $count } fois
@@ -162,46 +125,19 @@ access-has = { $peer } reçoit { $thing } { $has-until ->
  }
 access-suspended = { $peer } a { $thing }, et ne reçoit rien de plus récent : ce que vous lui prêtez est en pause.
 access-had = { $peer } avait { $thing } jusqu’au { $ended } et peut s’en souvenir.
-access-had-and-has = { $peer } avait { $thing } jusqu’au { $ended } et peut s’en souvenir. { $peer } n’a pas encore dit avoir supprimé sa copie.
 access-undelivered = { $peer } ne sait pas encore que vous ne lui prêtez plus { $thing }. { $reading ->
     [until] Sa copie reste lisible, jusqu’au { $readable } au plus tard.
     [over] Sa copie n’était lisible que jusqu’au { $readable }.
    *[open] Sa copie reste lisible tant que le message ne lui est pas parvenu.
  }
-access-ended-early = { $peer } a eu { $thing } et peut s’en souvenir. L’horloge de cet ordinateur a pris de l’avance, ce qui a mis fin au prêt avant le { $until }. Vous pouvez le prêter de nouveau.
 access-held = { $peer } vous prête { $thing }.
-used-by-them = lu { $count } fois
 used-kept = conservé dans sa propre base ; ce qui y est lu n’est pas compté
-used-kept-by-us = conservé dans votre propre base ; ce qui y est lu n’est pas compté
-used-by-us = vous l’avez lu { $count } fois
 purge-confirmed = supprimée, nous dit-on
-purge-said = { $peer } a dit le { $at } avoir supprimé sa copie.
-purge-not-said = { $peer } n’a pas encore dit avoir supprimé sa copie.{ $has-until ->
-    [yes] {" "}Elle reste lisible jusqu’au { $until } au plus tard.
-   *[no] {""}
- }
-purge-undelivered = pas encore remis
-purge-unconfirmed-undelivered = { $peer } ne le sait pas encore. { $reading ->
-    [until] Sa copie reste lisible, jusqu’au { $readable } au plus tard.
-    [over] Sa copie n’était lisible que jusqu’au { $readable }.
-   *[open] Sa copie reste lisible tant que le message ne lui est pas parvenu.
- }
-purge-heard = demande reçue, sans confirmation écrite
-purge-lost = perdue à la restauration, sans confirmation
 purge-unconfirmed-heard = { $peer } a reçu la demande, mais n’a pas encore dit par écrit avoir supprimé sa copie.
 purge-unconfirmed-lost = Depuis la restauration de ses données ou des vôtres, { $peer } n’a plus trace de ce prêt. La suppression n’est pas confirmée : une copie peut subsister ailleurs.
-purge-unanswered = sans réponse ni confirmation
 purge-unconfirmed-unanswered = Ce prêt est terminé, et le relais en a l’avis. { $peer } n’a jamais répondu à votre scan : Allod ne peut pas confirmer qu’il n’en reste aucune copie.
-purge-by-us = vous ne l’avez plus
-purge-awaited = suppression non confirmée
-purge-none = {""}
 direction-given = vous prêtez
 direction-held = on vous prête
-grant-state-active = en cours
-grant-state-suspended = en pause
-grant-state-revoked = repris
-grant-state-expired = arrivé à son terme
-grant-state-early = fini trop tôt, l’horloge avançait
 mode-follow = avec les changements à venir
 mode-once = sans les changements à venir
 mode-reference = lu ici à chaque fois
@@ -275,7 +211,6 @@ help-loans-give-back = Rendre ce qu’on vous a prêté, ou refuser ce qu’une 
 help-loans-give-back-remove = Retirer aussi les valeurs données, sauf celles que vous avez modifiées
 help-loans-access = Montrer qui a une information, ou les prêts entre vous et quelqu’un
 help-loans-access-target = Un chemin comme contact/me/email, ou le nom d’une entreprise ou d’une personne
-grant-state-lapsed = en sommeil
 lapse-ahead = En sommeil le { $day } si vous n’ouvrez pas Allod d’ici là.
 lapse-ahead-shop = En sommeil le { $day } si cette personne n’ouvre pas Allod d’ici là.
 lapse-past = En sommeil depuis le { $day }. Ce prêt reprendra au prochain contact.

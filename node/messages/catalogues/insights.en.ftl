@@ -33,26 +33,14 @@ node-never-paid = None of your payments went to "{ $name }".
     .try = allod data search { $name }
 search-nothing = No results. Try fewer words or letters.
 search-nothing-lent = No results in the copies you’re currently allowed to read.
-query-nothing = No rows match.
 insights-none = There’s nothing to add up yet. To get statements, meter readings or health data as files: allod import --how
-insights-none-then = There’s nothing for these dates.
-insights-none-renews = Allod needs three months of payments to find a monthly contract, and two years for a yearly one. It hasn’t found any yet.
 insights-empty = Import a bank statement to see where your money goes.
-insights-no-readings = Download your meter readings from your supplier’s website.
-insights-each-reading = All readings: { $kind }
 
 ## Spending
 
 insights-place = Spending
 insights-energy = Energy
 insights-so-far = so far { $when }
-insights-in-currency = In { $unit }
-insights-without-currency = Without a currency
-insights-left-over = { $count ->
-        [one] One entry is
-       *[other] { $count } entries are
-    } left out: there are too many meters, units or currencies.
-insights-as-table = Show as a table
 insights-months = Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec
 insights-average = Average month
 insights-when-in = in { $name }
@@ -62,18 +50,10 @@ insights-when-since = since { $day }
 insights-when-until = up to { $day }
 insights-when-ever = in total
 insights-choose = Month or year
-insights-whole-year = Whole year
-insights-nothing-then = Your statements show nothing { $when }.
 insights-income = Money in
-insights-by-company = Companies
-insights-no-currency = The file with these payments doesn’t give a currency.
-insights-by-month = Spending by month
-insights-by-category = Categories
 insights-guessed = Categories are guessed from your bank’s descriptions.
-insights-spending-guessed = Allod guesses the categories, and what doesn’t count as spending. To see what it left out: allod spending left-out
 insights-card = “Card (not itemised)” is what you paid off on a card. Import that card’s statement to see what you bought.
 insights-left-out = Not counted as spending
-insights-left-out-guessed = Allod uses descriptions, your name and your accounts to guess which payments are refunds, transfers to your own accounts or card repayments. It can be wrong. A refund is deducted in the month it arrives.
 insights-future = { $count ->
         [one] Not counted yet: one payment of { $amount } dated in the future.
        *[other] Not counted yet: { $count } payments dated in the future, { $amount } in total.
@@ -82,7 +62,6 @@ insights-skipped = { $count ->
         [one] One record is
        *[other] { $count } records are
     } left out of these figures: there are more meters, units or currencies than Allod can add up.
-insights-got-back = Got back, net
 
 ## Contracts
 
@@ -103,18 +82,11 @@ insights-price-weeks = { $amount } { $weeks ->
        *[other] every { $weeks } weeks
     }
 insights-price-paused = { $amount } a month ({ $count } times a year)
-insights-end-it = Cancel contract
-insights-cancelled-short = cancelled
 insights-debit-late = { $name } charged { $amount } on { $day }, after the contract’s end date
 insights-debit-since = { $name } charged { $amount } on { $day }, after you cancelled
-insights-debit-check = This may be the final bill. If not, ask for a refund or ask your bank to stop these payments.
-insights-notice-debit = You were charged again for a cancelled contract.
-insights-next-renewal = Next renewal
 page-kind-renewal = Notes on contracts
 insights-dearer = Up from { $before } to { $price }
 insights-notice = One update this week
-insights-notice-renews = A contract renews on { $day }.
-insights-notice-dearer = The price of a contract went up.
 insights-found = Allod found { $count ->
         [one] one regular payment
        *[other] { $count } regular payments
@@ -133,10 +105,6 @@ insights-change = { $percent ->
         }
     }
 insights-before = was { $amount }
-insights-compared-days = { $days ->
-        [one] over 1 day compared
-       *[other] over { $days } days compared
-    }
 insights-pairs = Left: { $before }. Right: { $year }.
 insights-sources = Sources
 page-kind-steps = Steps
@@ -145,39 +113,16 @@ page-label-steps-count = Steps
 page-label-sleep-hours_asleep = Hours asleep
 page-label-sleep-hours_in_bed = Hours in bed
 page-label-health-device = Device type
-insights-health-empty = Import your Apple Health export to see each day here.
-insights-health-periods = Periods
-insights-health-by-day = By day
-insights-health-by-month = By month
-insights-health-by-year = By year
 insights-day-title = { $day } · { $group ->
         [sleep] { $amount } asleep
         [in_bed] { $amount } in bed
         [pulse] average pulse of { $amount }
        *[other] { $amount }
     }
-insights-health-average = on average
-insights-health-method = How it’s counted
-insights-health-means = Each figure is the average for the days that have data.
-insights-in-bed-only = Time in bed is only shown for nights when no device measured your sleep.
-insights-how-steps = If several devices in Apple Health counted the same minutes, Allod counts them once: the watch first, then the phone, then the others. The result is close to the figure in the Health app, but may not match it.
-insights-how-sleep = A night counts towards the day you wake up: sleep from 18:00 onwards goes to the next day. Minutes measured by several devices only count once. The result is close to the figure in the Health app, but may not match it.
-insights-how-weight = A day’s weight is the average from one device or app: the watch if there is one, then the phone, then the first in alphabetical order. The Health app may show a different figure.
-insights-how-pulse = A day’s pulse is the average of all measurements from one device, including during exercise: the watch if there is one, then the phone, then the first in alphabetical order. It isn’t your resting pulse, and the Health app may show a different figure.
 insights-unit-steps = steps
 
 ## Columns and groups
 
-insights-column-twelve = 12 months
-insights-column-payer = Paid by
-insights-column-day = Day
-insights-column-month = Month
-insights-column-year = Year
-insights-column-spent = Spent
-insights-column-category = Category
-insights-column-company = Paid to
-insights-column-next = Expected
-insights-column-rose = Price went up
 insights-group-cash = Cash
 insights-group-taxes = Taxes
 insights-group-insurance = Insurance

@@ -33,26 +33,14 @@ node-never-paid = Aucun de vos paiements n’est allé à « { $name } ».
     .try = allod data search { $name }
 search-nothing = Rien n’a été trouvé. Essayez avec moins de mots ou de lettres.
 search-nothing-lent = Rien n’a été trouvé dans les copies que vous pouvez lire en ce moment.
-query-nothing = Aucune ligne ne correspond.
 insights-none = Il n’y a encore rien à additionner. Pour obtenir vos relevés ou vos données de santé en fichiers : allod import --how
-insights-none-then = Il n’y a rien pour cette période.
-insights-none-renews = Il faut trois mois de paiements pour repérer un contrat mensuel, et deux ans pour un contrat annuel. Allod n’en a pas encore trouvé.
 insights-empty = Importez un relevé bancaire pour voir où va votre argent.
-insights-no-readings = Téléchargez vos relevés de compteur sur le site de votre fournisseur.
-insights-each-reading = Toutes les mesures : { $kind }
 
 ## Spending
 
 insights-place = Dépenses
 insights-energy = Énergie
 insights-so-far = { $when }, jusqu’ici
-insights-in-currency = En { $unit }
-insights-without-currency = Sans devise
-insights-left-over = { $count ->
-        [one] Une ligne n’est pas comptée
-       *[other] { $count } lignes ne sont pas comptées
-    } : il y a trop de compteurs, d’unités ou de devises.
-insights-as-table = Les mêmes chiffres en tableau
 insights-months = janv.|févr.|mars|avr.|mai|juin|juil.|août|sept.|oct.|nov.|déc.
 insights-average = Mois moyen
 insights-when-in = en { $name }
@@ -62,18 +50,10 @@ insights-when-since = depuis le { $day }
 insights-when-until = jusqu’au { $day }
 insights-when-ever = en tout
 insights-choose = Mois ou année
-insights-whole-year = Toute l’année
-insights-nothing-then = Vos relevés ne montrent rien { $when }.
 insights-income = Entrées d’argent
-insights-by-company = Entreprises
-insights-no-currency = Le fichier de ces paiements n’indique pas de devise.
-insights-by-month = Dépenses par mois
-insights-by-category = Catégories
 insights-guessed = Les catégories sont déduites des libellés de votre banque.
-insights-spending-guessed = Allod devine les catégories, et ce qui ne compte pas comme dépense. Pour voir ce qui est exclu : allod spending left-out
 insights-card = « Carte sans détail » est ce que vous avez réglé pour une carte. Importez le relevé de cette carte pour voir vos achats.
 insights-left-out = Hors dépenses
-insights-left-out-guessed = Allod devine les remboursements, les virements vers vos comptes et les règlements de carte d’après les libellés, votre nom et vos comptes. Il peut se tromper. Un remboursement est déduit le mois où il arrive.
 insights-future = { $count ->
         [one] Pas encore compté : un paiement de { $amount } daté dans le futur.
        *[other] Pas encore comptés : { $count } paiements datés dans le futur, { $amount } au total.
@@ -82,7 +62,6 @@ insights-skipped = { $count ->
         [one] Une fiche n’entre
        *[other] { $count } fiches n’entrent
     } dans aucun de ces chiffres : il y a plus de compteurs, d’unités ou de devises qu’Allod n’en additionne.
-insights-got-back = Récupéré, au total
 
 ## Contracts
 
@@ -103,18 +82,11 @@ insights-price-weeks = { $amount } { $weeks ->
        *[other] toutes les { $weeks } semaines
     }
 insights-price-paused = { $amount } par mois ({ $count } fois par an)
-insights-end-it = Résilier le contrat
-insights-cancelled-short = résilié
 insights-debit-late = { $name } a prélevé { $amount } le { $day }, après la fin du contrat
 insights-debit-since = { $name } a prélevé { $amount } le { $day }, après votre résiliation
-insights-debit-check = C’est peut-être la dernière facture. Sinon, demandez un remboursement, ou demandez à votre banque de bloquer ces paiements.
-insights-notice-debit = Un contrat résilié a encore été prélevé.
-insights-next-renewal = Prochain renouvellement
 page-kind-renewal = Notes sur vos contrats
 insights-dearer = Passe de { $before } à { $price }
 insights-notice = Du nouveau cette semaine
-insights-notice-renews = Un contrat se renouvelle le { $day }.
-insights-notice-dearer = Le prix d’un contrat a augmenté.
 insights-found = Allod a trouvé { $count ->
         [one] un paiement régulier
        *[other] { $count } paiements réguliers
@@ -133,10 +105,6 @@ insights-change = { $percent ->
         }
     }
 insights-before = contre { $amount }
-insights-compared-days = { $days ->
-        [one] sur 1 jour comparé
-       *[other] sur { $days } jours comparés
-    }
 insights-pairs = À gauche : { $before }. À droite : { $year }.
 insights-sources = Sources
 page-kind-steps = Pas
@@ -145,39 +113,16 @@ page-label-steps-count = Nombre de pas
 page-label-sleep-hours_asleep = Heures de sommeil
 page-label-sleep-hours_in_bed = Heures au lit
 page-label-health-device = Type d’appareil
-insights-health-empty = Importez un export de l’app Santé d’Apple, et vous verrez ici chaque journée.
-insights-health-periods = Périodes
-insights-health-by-day = Par jour
-insights-health-by-month = Par mois
-insights-health-by-year = Par année
 insights-day-title = { $day } · { $group ->
         [sleep] { $amount } de sommeil
         [in_bed] { $amount } au lit
         [pulse] pouls moyen de { $amount }
        *[other] { $amount }
     }
-insights-health-average = en moyenne
-insights-health-method = Mode de calcul
-insights-health-means = Chaque chiffre est la moyenne des jours qui en ont un.
-insights-in-bed-only = Le temps au lit n’apparaît que pour les nuits où aucun appareil n’a mesuré votre sommeil.
-insights-how-steps = Quand plusieurs appareils ont compté les mêmes minutes dans l’app Santé, Allod ne les compte qu’une fois : d’abord la montre, puis le téléphone, puis les autres. Le résultat est proche de celui de l’app Santé, mais peut s’en écarter.
-insights-how-sleep = Une nuit compte pour le jour du réveil : à partir de 18 h, le sommeil compte pour le lendemain. Les minutes mesurées par plusieurs appareils ne comptent qu’une fois. Le résultat est proche de celui de l’app Santé, mais peut s’en écarter.
-insights-how-weight = Le poids d’un jour est la moyenne d’un seul appareil ou d’une seule app : la montre, sinon le téléphone, sinon le premier par ordre alphabétique. L’app Santé peut afficher un autre chiffre.
-insights-how-pulse = Le pouls d’un jour est la moyenne de toutes les mesures d’un seul appareil, sport compris : la montre, sinon le téléphone, sinon le premier par ordre alphabétique. Ce n’est pas votre pouls au repos, et l’app Santé peut afficher un autre chiffre.
 insights-unit-steps = pas
 
 ## Columns and groups
 
-insights-column-twelve = 12 mois
-insights-column-payer = Versé par
-insights-column-day = Jour
-insights-column-month = Mois
-insights-column-year = Année
-insights-column-spent = Dépensé
-insights-column-category = Catégorie
-insights-column-company = Payé à
-insights-column-next = Prévu le
-insights-column-rose = A augmenté
 insights-group-cash = Espèces
 insights-group-taxes = Impôts
 insights-group-insurance = Assurances

@@ -2,11 +2,6 @@
 
 bad-expiry = An invitation can last from 1 to { $most_s } seconds.
     .try = --expires 1h
-invite-needs-code = An invitation lasts an hour at most. For an email, use a counter code, which works until you withdraw it.{ $account ->
-        [0] {""}
-       *[other] {" "}Once the customer has connected, set their account with allod peer account.
-    }
-    .try = { $example }
 connected-already = You’re already connected with { $peer }.
     .try = allod peer show { $peer }; if this is someone else, or they no longer know you, the same command with --name and a different name
 broken-off = The other side stopped before the six words were shown. You may already be connected.
@@ -53,49 +48,17 @@ no-such-pairing = That invitation doesn’t exist.
     .try = allod peer invitation list
 pairing-cancelled = Not connected: the invitation was cancelled.
     .try = allod peer invite
-invite-nothing-asked = You gave a purpose but didn’t ask for any details.
-    .try = the same command with --ask contact/me/email
-cli-not-a-picture = { $file } isn’t a PNG or JPEG image.
-    .try = a photo or a screenshot, or paste the text
-cli-picture-too-large = The image { $file } is too large.
-    .try = a smaller image, or paste the text
-cli-no-code = No QR code could be read in { $file } ({ $width } x { $height }).
-    .try = a closer photo taken straight on, or paste the text
-cli-other-code = The image contains a QR code, but it isn’t an Allod invitation (it starts with "{ $begins }").
-    .try = an image of the code that allod peer invite shows
-cli-code-too-long = The invitation is too long to fit in a QR code.
-    .try = fewer addresses: allod start with one --listen
 
 ## Output.
 
 ask-invitation = Invitation (the text that starts with ALLOD:):{" "}
-ask-invitation-rest = The end is missing. Enter the rest:{" "}
-invite-how = Show this to the other person, or send it to them. They should run: allod peer accept
-    It works until { $expires }, as long as this command is running.
-invite-unseen = The invitation couldn’t be shown because the output is closed. It has been withdrawn.
-    .try = allod peer invite, with its output on the screen or in a file
-invite-not-drawn = { $why ->
-        [locale] The QR code needs a UTF-8 terminal
-       *[size] This window is too small for the QR code
-    }: allod peer invite --png FILE
-invite-here = This code only works on this computer.
-invite-reach-none = To invite someone in another home, you need a relay that’s online: allod relay add URL
-invite-reach-relay = Your code includes your relay, so it works from any network.
-invite-ways = Do you want to
-      1  let other computers reach this one from now on, and show the code
-         (public Wi-Fi could recognise it)
-      2  enter the company’s code instead
 ask-way = 1 or 2?{" "}
-invite-picture = The QR code is in { $file }.
 accept-calling = Connecting…
 accept-missed = Allod can’t reach { $peers } at the moment. If this invitation is from one of them, use it with: allod peer accept --moved NAME
 moved-how = Allod will look for { $peer } at { $addresses }. No one else can respond as { $peer }.
     Whoever is there will learn that you’re looking for a company you know, but won’t see anything you lend.
 moved-ask = Is this invitation from { $peer }?
 moved-done = { $peer } has proved its identity at its new address.
-moved-caught-up = It has now received everything that was waiting for it.
-moved-not-caught-up = It hasn’t yet confirmed everything that was waiting for it.
-    .try = allod peer show { $peer }
 pairing-compare = Both screens must show the same words:
 pairing-account = This is for the account “{ $account }”. If that’s the wrong account, say no.
 pairing-with = You’re connecting with { $peer }.
@@ -108,13 +71,7 @@ pairing-others = { $count ->
     [one] Someone else tried this invitation once.
    *[other] Someone else tried this invitation { $count } times.
  } If that wasn’t you, ask for a new one, sent a different way.
-pairing-by-code = Anyone can print a code or stick one over another. Connecting doesn’t lend anything. Any request for details will wait for you to respond.
-invitations-cancelled = All open invitations have been cancelled.
 no-invitations = There are no invitations.
-invitation-state-open = open
-invitation-state-used = used
-invitation-state-expired = expired
-invitation-state-cancelled = cancelled
 
 ## Events and history.
 
@@ -234,18 +191,9 @@ check-in-needs-words = You have to compare six words before you can lend with th
 help-peer-accept-lend = Also lend the details that the code requires, after showing them
 help-peer-accept-their-terms = Sign the company’s own terms, if the code has any
 help-peer-accept-address = At a web shop’s checkout: the saved address that the order goes to, in place of your home
-accept-address-only-for-order = --address is only for a web shop’s checkout. Nothing was sent.
-    .try = the same command without it
-accept-order-needs-lend = This is the checkout of { $site }, which needs an address for your order. Nothing was sent.
-    .try = allod peer accept --lend with the same link
-accept-order-ask = Send this order to { $address }?
 accept-order-reads = { $peer } reads the address for the label, until { $day }.
-accept-order-also = { $peer } also gets { $things }.
 accept-order-code = Your parcel code is { $code }.
-accept-order-type = Type this only at { $site }, with { $town } as your town.
 accept-order-back = Or open this link in the tab of your order:
-loan-column-parcel = Parcel code
-loan-column-order = Order
 loan-order-removed = Its Allod has removed your address for this order.
 loan-order-invoiced = An invoice keeps your name and address for as long as tax law requires.
 no-preview = This invitation has no request to show before you connect.

@@ -2,11 +2,6 @@
 
 bad-expiry = Une invitation est valable de 1 à { $most_s } secondes.
     .try = --expires 1h
-invite-needs-code = Une invitation est valable une heure au plus. Pour un e-mail, utilisez un code de comptoir, valable jusqu’à ce que vous le retiriez.{ $account ->
-        [0] {""}
-       *[other] {" "}Une fois le client relié, attribuez-lui son compte avec allod peer account.
-    }
-    .try = { $example }
 connected-already = Vous et { $peer } êtes déjà en relation.
     .try = allod peer show { $peer } ; si c’est quelqu’un d’autre, ou qu’on ne vous y connaît plus, la même commande avec --name et un autre nom
 broken-off = L’échange s’est interrompu avant l’affichage des six mots. Vous êtes peut-être déjà en relation.
@@ -53,49 +48,17 @@ no-such-pairing = Cette invitation n’existe pas.
     .try = allod peer invitation list
 pairing-cancelled = La mise en relation a échoué : l’invitation a été annulée.
     .try = allod peer invite
-invite-nothing-asked = Vous avez indiqué un but, mais rien à demander.
-    .try = la même commande avec --ask contact/me/email
-cli-not-a-picture = { $file } n’est pas une image PNG ou JPEG.
-    .try = une photo ou une capture d’écran, ou coller le texte
-cli-picture-too-large = L’image { $file } est trop grande.
-    .try = une image plus petite, ou coller le texte
-cli-no-code = Aucun code QR n’a pu être lu dans { $file } ({ $width } x { $height }).
-    .try = une photo prise de plus près et bien en face, ou coller le texte
-cli-other-code = L’image contient un code QR, mais pas une invitation Allod (il commence par « { $begins } »).
-    .try = une image du code que montre allod peer invite
-cli-code-too-long = L’invitation est plus longue que ce qu’un code QR peut contenir.
-    .try = moins d’adresses : allod start avec un seul --listen
 
 ## Affichage.
 
 ask-invitation = Invitation (le texte qui commence par ALLOD:) :{" "}
-ask-invitation-rest = La fin manque. La suite :{" "}
-invite-how = Montrez ceci à l’autre personne, ou envoyez-le-lui. Elle tapera : allod peer accept
-    Valable jusqu’au { $expires }, tant que cette commande tourne.
-invite-unseen = L’invitation n’a pas pu s’afficher : la sortie est fermée. Elle a été retirée.
-    .try = allod peer invite, avec sa sortie à l’écran ou dans un fichier
-invite-not-drawn = { $why ->
-        [locale] Le code QR demande un terminal en UTF-8
-       *[size] Cette fenêtre est trop petite pour le code QR
-    } : allod peer invite --png FICHIER
-invite-here = Personne ne peut utiliser ce code depuis un autre ordinateur.
-invite-reach-none = Pour quelqu’un dans un autre domicile, il faut un relais qui répond : allod relay add URL
-invite-reach-relay = Votre code indique votre relais : il fonctionne donc depuis n’importe quel réseau.
-invite-ways = Voulez-vous
-      1  laisser désormais les autres ordinateurs joindre celui-ci, et leur montrer le code
-         (un Wi-Fi public pourrait alors le reconnaître)
-      2  taper plutôt le code de l’entreprise
 ask-way = 1 ou 2 ?{" "}
-invite-picture = Le code QR est dans { $file }.
 accept-calling = Connexion en cours…
 accept-missed = Allod n’arrive pas à joindre { $peers } en ce moment. Si cette invitation vient de là, utilisez-la avec : allod peer accept --moved NOM
 moved-how = Allod va chercher { $peer } à { $addresses }. Personne d’autre ne peut se faire passer pour { $peer }.
     Quiconque s’y trouve apprendra que vous cherchez une entreprise que vous connaissez, mais rien de ce que vous prêtez.
 moved-ask = Cette invitation a-t-elle été envoyée par { $peer } ?
 moved-done = { $peer } a prouvé son identité à sa nouvelle adresse.
-moved-caught-up = Tout ce qui attendait lui est parvenu.
-moved-not-caught-up = Tout ce qui attendait n’est pas encore confirmé.
-    .try = allod peer show { $peer }
 pairing-compare = Les deux écrans doivent montrer les mêmes mots :
 pairing-account = Il s’agit du compte « { $account } ». Si ce n’est pas le bon compte, dites non.
 pairing-with = Vous vous reliez à { $peer }.
@@ -108,13 +71,7 @@ pairing-others = { $count ->
     [one] Quelqu’un d’autre a essayé cette invitation une fois.
    *[other] Quelqu’un d’autre a essayé cette invitation, { $count } fois.
  } Si ce n’était pas vous, demandez-en une nouvelle par un autre moyen.
-pairing-by-code = N’importe qui peut imprimer un code, ou en coller un sur un autre. Se relier ne prête rien, et toute demande d’informations attendra votre réponse.
-invitations-cancelled = Toutes les invitations ouvertes sont annulées.
 no-invitations = Il n’y a pas d’invitations.
-invitation-state-open = ouverte
-invitation-state-used = utilisée
-invitation-state-expired = expirée
-invitation-state-cancelled = annulée
 
 ## Événements et historique.
 
@@ -234,18 +191,9 @@ check-in-needs-words = Avec cette invitation, il faut comparer six mots avant de
 help-peer-accept-lend = Prêter aussi les informations que le code exige, après les avoir affichées
 help-peer-accept-their-terms = Signer les conditions de l’entreprise, si le code en contient
 help-peer-accept-address = Pour une commande en ligne : l’adresse enregistrée où la livrer, à la place de votre domicile
-accept-address-only-for-order = --address ne sert que pour une commande en ligne. Rien n’a été envoyé.
-    .try = la même commande sans cette option
-accept-order-needs-lend = C’est la page de commande de { $site }, qui a besoin d’une adresse. Rien n’a été envoyé.
-    .try = allod peer accept --lend avec le même lien
-accept-order-ask = Envoyer cette commande à { $address } ?
 accept-order-reads = { $peer } lit l’adresse pour l’étiquette, jusqu’au { $day }.
-accept-order-also = { $peer } reçoit aussi { $things }.
 accept-order-code = Votre code colis est { $code }.
-accept-order-type = Ne le saisissez que sur { $site }, avec { $town } comme ville.
 accept-order-back = Ou ouvrez ce lien dans l’onglet de votre commande :
-loan-column-parcel = Code colis
-loan-column-order = Commande
 loan-order-removed = Son Allod dit avoir supprimé votre adresse pour cette commande.
 loan-order-invoiced = Une facture garde votre nom et votre adresse aussi longtemps que le droit fiscal l’exige.
 no-preview = Cette invitation n’a aucune demande à afficher avant de vous relier.

@@ -43,8 +43,6 @@ claim-words-differ = No restored backup of { $peer } has these six words.
 claim-changed = Another restored backup of { $peer } has appeared since you looked. Nothing was confirmed.
     .try = allod peer show { $peer }
 claim-unlisted = No restored backup of { $peer } has these six words so far. Check them with { $peer }. If they’re right, it will be accepted when it next connects.
-peer-no-answer = { $peer } doesn’t answer. If it restored a backup from before you connected, it no longer knows you. Ask it first: a thief of its backup can also show you its code.
-    .try = if it says so: allod peer forget { $peer }, then connect again
 delivery-paused = { delivery-word-queued }. { $peer } says it restored its data from a backup, and gets this once that’s confirmed.
     .try = allod peer show { $peer }
 delivery-contested = { $peer } won’t get this because its data or yours is in use on two computers.
@@ -60,8 +58,6 @@ delivery-relay = { delivery-keep-open } { $relay_count ->
 delivery-login = { delivery-word-queued }. You reach { $peer } through { $relay }, whose proxy needs its password again.
     .try = allod relay login { $relay }
 delivery-failing-relays = Allod can’t reach { $peer } through { $relay }.
-peer-state-paused = says it restored a backup
-peer-state-contested = stopped: two computers using one name
 event-restore-waits = there is news about a restore that concerns { $peer }; for details, see allod peer show NAME
 event-doubt = a second computer says it is { $peer }, or you; for details, see allod peer show NAME
 log-doubt-rival = heard from a second computer using the other side’s name
@@ -98,7 +94,6 @@ peer-pending = You’re not connected with { $peer } yet. You must both confirm 
 ## Output.
 
 no-peers = You’re not connected with anyone yet.
-calls-itself = { $name } (not checked)
 unproven = It calls itself { $name }; nobody has checked this.
 about-peer = This is about { $peer }.
 online = online
@@ -107,21 +102,6 @@ bad-account = An account can’t be called "{ $account }", because --about uses 
     .try = the same command with the customer’s number
 only-companies-accounts = Only a company can give accounts to its customers.
     .try = allod peer rename OLD NEW
-peer-account-set = { $has-account ->
-    [yes] { $peer } now has the account { $account }.
-   *[no] { $peer } no longer has an account.
- }
-peer-self-named = { $peer } may be a name they chose themselves, so you can’t use it with --about. Check who they are, then set their account.
-    .try = allod peer account { $id } ACCOUNT
-peer-column-account = Account
-peer-column-id = Id
-peer-column-customer = Customer number
-peer-customer-set = { $has-number ->
-    [yes] { $peer } now has the customer number { $number }.
-   *[no] { $peer } no longer has a customer number.
- }
-peer-customer-words = { $peer } connected by using your counter code or choosing an offer, which anyone can do. Does the customer you have in mind see these six words: { $words }?
-peer-customer-number = { $peer } connected by using your counter code, which anyone can do. Does the receipt of the customer you have in mind show No. { $number }?
 help-peer-customer = Link a customer to one of your company’s customer numbers, which they never see
 help-peer-customer-peer = The customer’s ID or name
 help-peer-customer-number = The number, as it appears in your files and systems
@@ -133,17 +113,7 @@ help-peer-account-peer = The customer’s name or ID
 help-peer-account-account = The account, as it appears in your files
 help-peer-account-remove = Remove the account; their records stay theirs
 peer-renamed = { $old } is now called { $new } on this computer.
-sync-started = { $has-peer ->
-    [yes] Contacting { $peer }.
-   *[no] Contacting everyone you’re connected with.
- }
 no-grants-with = There are no loans between you and { $peer }.
-peer-state-paired = connected
-peer-state-visited = in touch when something changes
-peer-column-next-visit = Next contact by
-peer-state-offline = offline
-peer-state-unreached = not reached
-peer-state-unanswered = hasn’t responded
 peer-undelivered = { $peer } hasn’t been told that it no longer gets { $things }. { $status } { $reading ->
     [until] It can still read its copy until { $until } at the latest.
     [over] Its access to its copy ended on { $until }.
@@ -161,11 +131,6 @@ peer-undelivered-online = { peer-undelivered }
 peer-undelivered-copy = { $peer } hasn’t confirmed to this copy of your data that it no longer gets { $things }. { $status }
     .try = look on the other copy, or run allod stop there and leave this one running
 peer-undelivered-away = { delivery-word-queued }: Allod hasn’t reached it since { $since }.
-peer-state-pending = not confirmed yet
-peer-state-frozen = stopped: your histories differ
-peer-state-older = stopped: your data is an older version
-peer-state-restored = paused after a restore
-peer-state-closed = disconnected
 kind-person = person
 kind-company = company
 kind-agent = assistant
@@ -179,7 +144,6 @@ concern-false-claim = { $peer } claimed that your data here is an older version 
     .try = ask { $peer } why; if you no longer trust it, allod peer forget { $peer }
 concern-old-keys = The keys you share with { $peer } are { $count } days old. They change by themselves once you’re both online.
     .try = allod peer sync { $peer }; if the keys don’t change, ask it to update its software
-peer-by-code = You connected by using a counter code or choosing an offer. Before the company links an account, both sides compare these six words: { $words }
 concern-over-quota = The disk is nearly full, and { $peer } has used up its share. Anything it sends now will have to wait.
     .try = free up space on this disk
 concern-older = { $peer } uses an older version of Allod that can’t read something you sent. It will be read once they update.

@@ -43,8 +43,6 @@ claim-words-differ = Aucune sauvegarde restaurée de { $peer } n’a ces six mot
 claim-changed = Une autre sauvegarde restaurée de { $peer } est apparue entre-temps. Rien n’a été confirmé.
     .try = allod peer show { $peer }
 claim-unlisted = Aucune sauvegarde restaurée de { $peer } n’a ces six mots pour l’instant. Vérifiez-les avec { $peer }. S’ils sont exacts, Allod l’acceptera à sa prochaine connexion.
-peer-no-answer = { $peer } ne répond pas. Si cette entreprise a restauré une sauvegarde antérieure à votre relation, elle ne vous connaît plus. Posez-lui d’abord la question : un voleur de sa sauvegarde peut aussi vous montrer son code.
-    .try = si elle le confirme : allod peer forget { $peer }, puis reliez-vous de nouveau
 delivery-paused = { delivery-word-queued }. { $peer } dit avoir restauré une sauvegarde, et le recevra une fois cela confirmé.
     .try = allod peer show { $peer }
 delivery-contested = { $peer } ne reçoit pas ceci : ses données ou les vôtres servent sur deux ordinateurs.
@@ -60,8 +58,6 @@ delivery-relay = { delivery-keep-open } { $relay_count ->
 delivery-login = { delivery-word-queued }. Vous joignez { $peer } par { $relay }, dont le proxy a de nouveau besoin de son mot de passe.
     .try = allod relay login { $relay }
 delivery-failing-relays = Allod ne peut pas joindre { $peer } par { $relay }.
-peer-state-paused = dit avoir restauré une sauvegarde
-peer-state-contested = arrêté : deux ordinateurs sous un même nom
 event-restore-waits = il y a du nouveau sur une restauration qui concerne { $peer } ; allod peer show NOM en dit plus
 event-doubt = un deuxième ordinateur dit être { $peer }, ou vous ; allod peer show NOM en dit plus
 log-doubt-rival = a rencontré un deuxième ordinateur qui utilisait le nom de l’autre partie
@@ -98,7 +94,6 @@ peer-pending = Vous n’êtes pas encore en relation avec { $peer } : chacun doi
 ## Affichage.
 
 no-peers = Vous n’êtes encore en relation avec personne.
-calls-itself = { $name } (non vérifié)
 unproven = Son nom déclaré est { $name } ; personne ne l’a vérifié.
 about-peer = Ceci concerne { $peer }.
 online = en ligne
@@ -107,21 +102,6 @@ bad-account = Un compte ne peut pas s’appeler « { $account } » : pour --abou
     .try = la même commande avec le numéro du client
 only-companies-accounts = Seule une entreprise attribue des comptes à ses clients.
     .try = allod peer rename ANCIEN NOUVEAU
-peer-account-set = { $has-account ->
-    [yes] { $peer } a désormais le compte { $account }.
-   *[no] { $peer } n’a plus de compte.
- }
-peer-self-named = Ce client a pu choisir lui-même le nom { $peer } : --about ne l’accepte donc pas. Vérifiez qui il est, puis attribuez-lui son compte.
-    .try = allod peer account { $id } COMPTE
-peer-column-account = Compte
-peer-column-id = Identifiant
-peer-column-customer = Numéro de client
-peer-customer-set = { $has-number ->
-    [yes] { $peer } a désormais le numéro de client { $number }.
-   *[no] { $peer } n’a plus de numéro de client.
- }
-peer-customer-words = { $peer } a utilisé le code de votre comptoir ou choisi une offre, ce que tout le monde peut faire. Le client auquel vous pensez voit-il ces six mots : { $words } ?
-peer-customer-number = { $peer } a utilisé le code de votre comptoir, ce que tout le monde peut faire. Le reçu du client auquel vous pensez porte-t-il le n° { $number } ?
 help-peer-customer = Rattacher un client à l’un des numéros de client de votre entreprise, qu’il ne voit jamais
 help-peer-customer-peer = L’identifiant ou le nom du client
 help-peer-customer-number = Le numéro, tel que vos fichiers et vos logiciels l’écrivent
@@ -133,17 +113,7 @@ help-peer-account-peer = Le nom ou l’identifiant du client
 help-peer-account-account = Le compte, tel que vos fichiers l’écrivent
 help-peer-account-remove = Retirer le compte ; ses fiches restent les siennes
 peer-renamed = { $old } s’appelle désormais { $new } chez vous.
-sync-started = { $has-peer ->
-    [yes] Allod contacte { $peer }.
-   *[no] Allod contacte toutes vos relations.
- }
 no-grants-with = Rien n’est prêté entre vous et { $peer }.
-peer-state-paired = en relation
-peer-state-visited = en contact dès qu’il y a du nouveau
-peer-column-next-visit = Prochain contact d’ici le
-peer-state-offline = hors ligne
-peer-state-unreached = injoignable
-peer-state-unanswered = n’a pas répondu
 peer-undelivered = { $peer } ne sait pas encore que vous ne lui prêtez plus { $things }. { $status } { $reading ->
     [until] Sa copie reste lisible, jusqu’au { $until } au plus tard.
     [over] Sa copie n’était lisible que jusqu’au { $until }.
@@ -161,11 +131,6 @@ peer-undelivered-online = { peer-undelivered }
 peer-undelivered-copy = { $peer } n’a pas confirmé à cette copie de vos données ne plus recevoir { $things }. { $status }
     .try = regardez sur l’autre copie, ou tapez-y allod stop et laissez tourner celle-ci
 peer-undelivered-away = { delivery-word-queued } : aucun contact depuis le { $since }.
-peer-state-pending = pas encore confirmé
-peer-state-frozen = à l’arrêt : vos historiques divergent
-peer-state-older = arrêté : vos données sont une version plus ancienne
-peer-state-restored = en pause après restauration
-peer-state-closed = relation terminée
 kind-person = personne
 kind-company = entreprise
 kind-agent = assistant
@@ -179,7 +144,6 @@ concern-false-claim = { $peer } a affirmé sans preuve que vos données ici sont
     .try = demandez une explication à { $peer } ; si vous n’avez plus confiance, allod peer forget { $peer }
 concern-old-keys = Les clés que vous partagez avec { $peer } datent de { $count } jours. Elles changent seules quand vous êtes tous deux en ligne.
     .try = allod peer sync { $peer } ; si les clés ne changent pas, demandez-lui de mettre son programme à jour
-peer-by-code = Cette relation est née d’un code de comptoir ou d’une offre choisie. Avant que l’entreprise y rattache un compte, les deux parties comparent ces six mots : { $words }
 concern-over-quota = Le disque est presque plein et { $peer } a épuisé sa part. Ses prochains envois devront attendre.
     .try = libérez de la place sur ce disque
 concern-older = { $peer } utilise un Allod trop ancien pour lire un de vos messages. Il sera lu après une mise à jour.

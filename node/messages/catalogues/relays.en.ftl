@@ -4,10 +4,6 @@ relays-too-many = You already use { $most } relays, which is the limit.
     .try = allod relay list
 relays-no-such = { $relay } isn’t one of the relays you added. A relay that only came from an invitation is used until that connection ends.
     .try = allod relay list
-relays-needs-area = --sell needs --area, which says where you sell.
-    .try = allod relay add { $relay } --sell { $sell } --area { $area }
-relays-needs-sell = --area needs --sell, which says what you sell.
-    .try = allod relay add { $relay } --sell { $sell } --area { $area }
 node-relays-bad-address = That isn’t a relay address. Use the name of a website, with nothing after it.
     .try = allod relay add relay.example
 node-bad-app = A code can’t open that address. Use an https address without a path, of up to 128 characters, such as https://app.example.
@@ -16,8 +12,6 @@ node-relays-bad-proxy = That isn’t a proxy address. It must start with socks5:
     .try = allod relay add relay.example --proxy socks5://127.0.0.1:9050
 relays-no-proxy = You don’t use a proxy for { $relay }.
     .try = allod relay list
-relays-no-login = There’s no terminal to ask for the proxy’s user name and password.
-    .try = put USER:PASSWORD in a file, then: allod relay login { $relay } --login-file FILE
 node-relays-bad-selling = { $what ->
     [category] The categories are energy, phone, insurance, bank, home, moving, vehicles, travel, shopping and other.
     [area] An area is a country such as FR, or a region such as FR-69. You can list up to 32.
@@ -66,8 +60,6 @@ node-relays-failed = Something went wrong at the relay { $relay }.
 ## Output.
 
 relays-sees = The relay sees your IP address, the times you’re online and which addresses you talk to. It can’t read what you lend.
-relays-sees-proxy = The relay sees your proxy’s IP address, the times you’re online and which addresses you talk to. It can’t read what you lend.
-relays-add-ask = Contact { $relay } and use it from now on?
 relays-added = You’re now using { $relay }. Others can reach you through it when they can’t reach you directly.
 relays-added-selling = You’re now selling at { $relay }. To see its quote requests: allod quote received
 relays-removed = { $relay } is no longer one of your relays.
@@ -89,28 +81,13 @@ event-mailbox-lost = the relay { $id } has lost its messages from { $peer }, who
 relays-cut-off = It was the only relay you shared with { $peers }. Unless you can reach each other directly, nothing will get through until you add it again.
 relays-cut-off-lent = Warning: { $peers } may still be able to read what you lent until it expires, even if you take it back.
 relays-removed-selling = Your offers will stay at that relay’s market until they expire, but you won’t know if someone chooses one there. To withdraw them, add the relay again first.
-relays-none-own = You haven’t added any relays of your own. To add one: allod relay add URL
 relays-by-invitation = { $relay } is only used to reach { $peers }, until you disconnect (allod peer forget) and they’ve been told.
 relays-none = You aren’t using any relays. You need one to connect two computers behind routers, or to get offers from companies you don’t know: allod relay add URL
 relays-suggested = This version of Allod recommends { $relay }
 relays-answers = responding
 relays-silent = not responding
-relays-needs-login = proxy’s password needed
-relays-ask-login = Login for { $proxy }, as USER:PASSWORD:
-relays-proxy-kept = It keeps its proxy, { $proxy }. To contact it directly, add it with --no-proxy.
 relays-logged-in = Allod now contacts { $relay } through its proxy.
-relays-column-relay = Relay
-relays-column-state = Status
-relays-column-sells = You sell
-relays-column-areas = Where
-relays-column-proxy = Proxy
 relays-online = online, through a relay
-relays-column-shared = Relays in common
-relays-accept-names = This invitation goes through { $count ->
-    [one] the relay { $relays } if the other side can’t be reached directly. It sees
-   *[other] the relays { $relays } if the other side can’t be reached directly. They see
- } your IP address and when you two talk, but not what you lend.
-relays-accept-ask = Continue?
 relays-reach-direct = You have a public address, so others can reach you directly unless a firewall blocks them.
 relays-reach-relay = Others reach you through a relay when they can’t reach you directly.
 relays-reach-none = No one outside your own network can reach you. You can still contact companies. To connect to another home, you need a working relay.
@@ -198,7 +175,6 @@ page-relays-accept-more = Continuing accepts this relay, also for later codes. A
 page-relays-accepted = Accepted for codes
 page-relays-ask-again = Ask again
 page-relays-will-ask = The next code that names this relay will need your agreement again.
-relays-column-allowance = Allowance (customers)
 relays-company-key = For more customers, ask a relay’s operator to give an allowance to your key: { $name }
 page-relays-allowance = Allowance for { $count ->
     [one] one customer

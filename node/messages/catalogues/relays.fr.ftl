@@ -4,10 +4,6 @@ relays-too-many = Vous utilisez déjà { $most } relais, et Allod n’en utilise
     .try = allod relay list
 relays-no-such = { $relay } ne fait pas partie des relais que vous avez ajoutés. Un relais indiqué seulement par une invitation sert jusqu’à la fin de cette relation.
     .try = allod relay list
-relays-needs-area = --sell demande aussi --area, qui indique où vous vendez.
-    .try = allod relay add { $relay } --sell { $sell } --area { $area }
-relays-needs-sell = --area demande aussi --sell, qui indique ce que vous vendez.
-    .try = allod relay add { $relay } --sell { $sell } --area { $area }
 node-relays-bad-address = Ce n’est pas l’adresse d’un relais. Il faut le nom d’un site web, sans rien après.
     .try = allod relay add relay.example
 node-bad-app = Un code ne peut pas ouvrir cette adresse. Utilisez une adresse https sans chemin, de 128 caractères au plus, comme https://app.example.
@@ -16,8 +12,6 @@ node-relays-bad-proxy = Ce n’est pas l’adresse d’un proxy. Elle commence p
     .try = allod relay add relay.example --proxy socks5://127.0.0.1:9050
 relays-no-proxy = Vous n’utilisez aucun proxy pour { $relay }.
     .try = allod relay list
-relays-no-login = Aucun terminal ne permet de demander l’identifiant et le mot de passe du proxy.
-    .try = placez IDENTIFIANT:MOT_DE_PASSE dans un fichier, puis : allod relay login { $relay } --login-file FICHIER
 node-relays-bad-selling = { $what ->
     [category] Les catégories sont energy, phone, insurance, bank, home, moving, vehicles, travel, shopping et other.
     [area] Une zone est un pays, comme FR, ou une partie d’un pays, comme FR-69. Vous pouvez en indiquer 32 au plus.
@@ -66,8 +60,6 @@ node-relays-failed = Le relais { $relay } a une panne de son côté.
 ## Sortie.
 
 relays-sees = Le relais voit votre adresse IP, quand vous êtes en ligne et avec quelles adresses vous échangez. Il ne peut pas lire ce que vous prêtez.
-relays-sees-proxy = Le relais voit l’adresse IP de votre proxy, quand vous êtes en ligne et avec quelles adresses vous échangez. Il ne peut pas lire ce que vous prêtez.
-relays-add-ask = Contacter { $relay }, et l’utiliser désormais ?
 relays-added = Vous utilisez maintenant { $relay }. On peut vous joindre par ce relais quand on ne le peut pas directement.
 relays-added-selling = Vous vendez maintenant sur { $relay }. Pour voir les demandes de devis : allod quote received
 relays-removed = { $relay } ne fait plus partie de vos relais.
@@ -89,28 +81,13 @@ event-mailbox-lost = le relais { $id } a perdu les messages de { $peer }, qui a 
 relays-cut-off = C’était votre seul relais en commun avec { $peers }. Sauf liaison directe, plus rien ne passe entre vous tant que vous ne l’ajoutez pas de nouveau.
 relays-cut-off-lent = Attention : ce que vous avez prêté à { $peers } peut rester lisible de leur côté jusqu’à l’expiration du prêt, même si vous le reprenez.
 relays-removed-selling = Vos offres restent sur le marché de ce relais jusqu’à leur expiration, et vous ne voyez plus quand quelqu’un y en choisit une. Pour les retirer, ajoutez d’abord ce relais de nouveau.
-relays-none-own = Vous n’avez ajouté aucun relais vous-même. Pour en ajouter un : allod relay add URL
 relays-by-invitation = { $relay } ne sert qu’à joindre { $peers }, jusqu’à ce que la fin de la relation (allod peer forget) soit transmise.
 relays-none = Vous n’utilisez aucun relais. Il en faut un pour relier deux domiciles, ou pour recevoir des offres d’entreprises que vous ne connaissez pas : allod relay add URL
 relays-suggested = Cette version d’Allod recommande { $relay }
 relays-answers = répond
 relays-silent = ne répond pas
-relays-needs-login = mot de passe du proxy à ressaisir
-relays-ask-login = Accès à { $proxy }, sous la forme IDENTIFIANT:MOT_DE_PASSE :
-relays-proxy-kept = Il garde son proxy, { $proxy }. Pour le contacter directement, ajoutez-le avec --no-proxy.
 relays-logged-in = Allod contacte maintenant { $relay } par son proxy.
-relays-column-relay = Relais
-relays-column-state = En ce moment
-relays-column-sells = Vous vendez
-relays-column-areas = Où
-relays-column-proxy = Proxy
 relays-online = en ligne, par un relais
-relays-column-shared = Relais en commun
-relays-accept-names = À défaut de liaison directe, cette invitation passe par { $count ->
-    [one] le relais { $relays }. Il voit
-   *[other] les relais { $relays }. Ils voient
- } votre adresse IP et les moments où vous échangez, mais pas ce que vous prêtez.
-relays-accept-ask = Continuer ?
 relays-reach-direct = Vous avez une adresse publique : on peut vous joindre directement, sauf si un pare-feu l’empêche.
 relays-reach-relay = On vous joint par un relais quand on ne le peut pas directement.
 relays-reach-none = Hors de votre réseau, personne ne peut vous joindre. Vous pouvez tout de même contacter les entreprises. Pour vous relier à un autre domicile, il faut un relais qui répond.
@@ -198,7 +175,6 @@ page-relays-accept-more = Continuer accepte ce relais, aussi pour les prochains 
 page-relays-accepted = Acceptés pour les codes
 page-relays-ask-again = Redemander
 page-relays-will-ask = Le prochain code qui indique ce relais demandera de nouveau votre accord.
-relays-column-allowance = Quota (clients)
 relays-company-key = Pour accueillir plus de clients, demandez à l’opérateur d’un relais un quota pour votre clé : { $name }
 page-relays-allowance = Quota pour { $count ->
     [one] un client

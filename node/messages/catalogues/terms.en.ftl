@@ -36,10 +36,6 @@ terms-cannot-sign = { $peer } can’t sign terms: its version of Allod is too ol
     .try = to lend under Allod’s basic terms, the same command with --terms built-in
 terms-agreement-gone = The signed terms for { $id } aren’t here, so there’s no receipt. Allod keeps them for five years after they end.
     .try = allod terms agreements
-terms-counter-with-what = Give the name of some terms after counter, but not after accept or decline.
-    .try = allod terms show { $id }
-terms-letter-has-no-end = { $peer } can’t sign through Allod, and terms in a letter can’t have an end date.
-    .try = the same command without --until
 
 ## Sets and clauses.
 
@@ -64,15 +60,6 @@ terms-clause-tell-changes = Tell me before you change how you use my details.
 terms-clause-drop-after-90-days = Delete your copy 90 days after you last use it.
 terms-clause-no-ai-training = Don’t use my details to train AI.
 terms-clause-human-decision = Have a person review my case before you turn me down.
-terms-kept-software = enforced by Allod
-terms-kept-check = can be checked
-terms-kept-promise = a promise
-terms-scope-all = any purpose
-terms-scope-everyday = everyday services
-terms-scope-tailoring = tailored offers
-terms-scope-promotion = ads and selling data
-terms-scope-studies = measurement and research
-terms-scope-accepted = signing automatically
 
 ## Output.
 
@@ -85,7 +72,6 @@ terms-own-words = Two companies that compare their terms could recognise a perso
 terms-chosen = From now on, a company must sign these terms before it gets anything new. What you’ve already lent stays as it is.
 terms-chosen-built-in = From now on, you lend under the basic terms, unless a company has signed different ones with you.
 terms-accepting = From now on, Allod signs these terms for you as soon as someone proposes them: { $names }.
-terms-accepting-none = From now on, Allod only signs terms automatically if you sent them with a request for details.
 terms-is-proposed-out = Your terms are waiting for { $peer }
 terms-is-proposed-in = { $peer } is asking you to sign terms
 terms-is-countered-out = { $peer } wants different terms
@@ -106,36 +92,10 @@ terms-under-accepted = { $peer } has signed these terms.
 terms-under-declined = { $peer } said no to these terms.
 terms-until = They apply to anything lent before { $day }.
 terms-changes = This differs from what you proposed:
-terms-you-say = You say: { $text }
-terms-it-says = It says: { $text }
 terms-quoted = “{ $text }”
-terms-says-nothing = nothing about this
 terms-queued = { $peer } hasn’t received this yet. Allod will keep trying.
-terms-next-accept = To sign this version: allod terms answer { $id } accept
-terms-next-decline = To say no: allod terms answer { $id } decline
-terms-next-insist = To keep your terms: allod terms answer { $id } decline
-terms-next-counter = To make a counter-offer (once only): allod terms answer { $id } counter REF
-terms-lent-under = It’s lent under the terms you both signed ({ $id }). For a receipt: allod loans receipt { $grant }
 terms-ended = ended
 terms-column-name = Name
-terms-column-clauses = Clauses
-terms-column-used = Used for
-terms-column-word = Word
-terms-column-kept = Safeguard
-terms-column-sentence = Sentence
-terms-column-proposal = Proposal
-terms-column-agreement = Agreement
-terms-column-signed = Signed
-
-## The letter.
-
-terms-letter-subject = My terms for the use of my personal data
-terms-letter-greeting = Dear Sir or Madam,
-terms-letter-opening = I propose the following terms for the personal data that I have entrusted to you, or will entrust to you:
-terms-letter-answer = Please tell me in writing whether you accept them, decline them, or propose others. They become an agreement between us only if you expressly accept them. I will not take your silence as acceptance.
-terms-letter-rights = Whatever your reply, I retain all my legal rights.
-terms-letter-closing = Yours faithfully,
-terms-letter-written = { $peer } can’t sign through Allod, so this is a letter for you to send: { $files }. Check the address first. Only a written yes makes it an agreement.
 
 ## Receipts.
 

@@ -36,10 +36,6 @@ terms-cannot-sign = { $peer } ne peut pas signer de conditions : son Allod est 
     .try = pour prêter aux conditions de base d’Allod, la même commande avec --terms built-in
 terms-agreement-gone = Les conditions signées de { $id } ne sont pas ici : il n’y a donc pas de reçu. Allod les garde cinq ans après leur fin.
     .try = allod terms agreements
-terms-counter-with-what = Nommez des conditions après counter, et aucune après accept ou decline.
-    .try = allod terms show { $id }
-terms-letter-has-no-end = { $peer } ne peut pas signer dans Allod, et des conditions envoyées par lettre n’ont pas de date de fin.
-    .try = la même commande sans --until
 
 ## Sets and clauses.
 
@@ -64,15 +60,6 @@ terms-clause-tell-changes = Prévenez-moi avant de changer l’usage de mes info
 terms-clause-drop-after-90-days = Supprimez votre copie 90 jours après sa dernière utilisation.
 terms-clause-no-ai-training = N’utilisez pas mes informations pour entraîner une IA.
 terms-clause-human-decision = Faites examiner mon cas par une personne avant tout refus.
-terms-kept-software = tenu par Allod
-terms-kept-check = vérifiable
-terms-kept-promise = une promesse
-terms-scope-all = tout usage
-terms-scope-everyday = les services courants
-terms-scope-tailoring = les offres personnalisées
-terms-scope-promotion = la publicité et la vente de données
-terms-scope-studies = les mesures et la recherche
-terms-scope-accepted = la signature automatique
 
 ## Output.
 
@@ -85,7 +72,6 @@ terms-own-words = Deux entreprises qui comparent leurs conditions pourraient rec
 terms-chosen = Désormais, une entreprise signe ces conditions avant tout nouveau prêt. Ce que vous avez déjà prêté ne change pas.
 terms-chosen-built-in = Désormais, vous prêtez aux conditions de base, sauf si une entreprise en a signé d’autres avec vous.
 terms-accepting = Désormais, Allod signe ces conditions pour vous dès qu’on vous les propose : { $names }.
-terms-accepting-none = Désormais, Allod ne signe automatiquement que les conditions que vous joignez à une demande d’informations.
 terms-is-proposed-out = { $peer } n’a pas encore répondu à vos conditions
 terms-is-proposed-in = { $peer } vous demande de signer ses conditions
 terms-is-countered-out = { $peer } veut d’autres conditions
@@ -106,36 +92,10 @@ terms-under-accepted = { $peer } a signé ces conditions.
 terms-under-declined = { $peer } a refusé ces conditions.
 terms-until = Elles valent pour ce qui est prêté avant le { $day }.
 terms-changes = Voici ce qui change par rapport à votre proposition :
-terms-you-say = Vous dites : { $text }
-terms-it-says = L’entreprise dit : { $text }
 terms-quoted = « { $text } »
-terms-says-nothing = rien à ce sujet
 terms-queued = { $peer } ne l’a pas encore reçu. Allod continue d’essayer.
-terms-next-accept = Pour signer cette version : allod terms answer { $id } accept
-terms-next-decline = Pour dire non : allod terms answer { $id } decline
-terms-next-insist = Pour maintenir les vôtres : allod terms answer { $id } decline
-terms-next-counter = Pour en proposer d’autres, une seule fois : allod terms answer { $id } counter REF
-terms-lent-under = Ce prêt suit les conditions signées des deux côtés ({ $id }). Pour un reçu : allod loans receipt { $grant }
 terms-ended = terminé
 terms-column-name = Nom
-terms-column-clauses = Clauses
-terms-column-used = Utilisées pour
-terms-column-word = Mot
-terms-column-kept = Garantie
-terms-column-sentence = Phrase
-terms-column-proposal = Proposition
-terms-column-agreement = Accord
-terms-column-signed = Signé le
-
-## The letter.
-
-terms-letter-subject = Mes conditions pour l’utilisation de mes données personnelles
-terms-letter-greeting = Madame, Monsieur,
-terms-letter-opening = Je vous propose les conditions suivantes pour les données personnelles que je vous ai confiées ou vous confierai :
-terms-letter-answer = Je vous remercie de m’indiquer par écrit si vous les acceptez, les refusez ou en proposez d’autres. Elles ne formeront un accord entre nous que si vous les acceptez expressément. Votre silence ne vaudra pas acceptation.
-terms-letter-rights = Quelle que soit votre réponse, je conserve tous les droits que la loi me reconnaît.
-terms-letter-closing = Je vous prie d’agréer, Madame, Monsieur, mes salutations distinguées.
-terms-letter-written = { $peer } ne peut pas signer dans Allod. Voici donc une lettre à envoyer vous-même : { $files }. Vérifiez d’abord l’adresse. Seul un oui écrit en fait un accord.
 
 ## Receipts.
 

@@ -1,0 +1,24 @@
+## Les réponses calculées.
+
+answers-column-label = Sujet
+answers-as-of = Elles sont calculées au { $day }, d’après les douze mois précédents, et personne ne les a prouvées. Une fois partie, une réponse reste la même pour tout le monde jusqu’à la fin du mois.
+answers-for-companies = Vous pouvez les demander à un client. C’est son Allod qui les calcule, et personne ne les a prouvées.
+answers-asked-once = Une réponse calculée se prête une fois : vous la recevrez telle qu’elle est ce mois-ci, sans les changements à venir.
+answers-own-loan = Les réponses calculées forment un prêt à part, qui ne suit pas les changements. Pour le reprendre : allod take-back { $grant }
+answers-from-age-band = D’après votre date de naissance
+answers-from-home-area = D’après votre pays et votre code postal
+answers-from-energy-yearly = D’après vos relevés, ou la consommation saisie
+answers-from-energy-night-share = D’après vos relevés horaires
+answers-from-spend-monthly = D’après vos relevés bancaires
+answers-page-lead = Prêtez « 18 ans ou plus » plutôt que votre date de naissance.
+answers-page-holder = Prêté à { $peer } en { $month }
+answers-page-lacks = Il manque { $missing ->
+        [birthday] votre date de naissance, avec l’année
+        [address] votre code postal ou votre pays
+        [readings] 90 jours de relevés d’électricité sur les 12 derniers mois complets
+        [hourly_readings] 90 jours de relevés horaires sur les 12 derniers mois complets
+       *[statements] des relevés bancaires pour trois des 12 derniers mois complets
+    }
+answers-page-fill = Compléter
+answers-ask-missing = Il manque des données à Allod pour { $things }.
+answers-ask-see = Voir ce qui manque
