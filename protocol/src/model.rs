@@ -19,6 +19,7 @@ pub mod purpose;
 pub mod refusal;
 pub mod relay;
 pub mod schema;
+pub mod sorting;
 pub(crate) mod suggest;
 pub mod target;
 pub mod time;

@@ -12,7 +12,7 @@ use allod_core::{
 use allod_protocol::{
     model::{
         address::any_is_open_to_all, id::RelationshipId, limits::RELAYS_MAX, lookup::PeerLookup,
-        refusal::Refusal, relay::RelayUrl, time::Timestamp,
+        refusal::Refusal, relay::RelayUrl, sorting::CompactSort, time::Timestamp,
     },
     operations::{
         customer_list::Label,
@@ -207,7 +207,7 @@ async fn peers(api: Api, _: ListPeers) -> Reply<Items<PeerJson>> {
         after = next;
         peers.extend(page.into_iter().map(|peer| peer_json(&api, peer)));
         if after.is_none() {
-            peers.sort_by(|left, right| left.peer.cmp(&right.peer));
+            peers.compact_sort_by(|left, right| left.peer.cmp(&right.peer));
             return Ok(Items::single_page(peers));
         }
     }

@@ -9,6 +9,7 @@ use allod_crypto::pairing::{Host, Transport};
 use allod_protocol::model::{
     address::{is_public, parse_multiaddr},
     relay::RelayUrl,
+    sorting::CompactSort,
 };
 use itertools::Itertools;
 
@@ -68,7 +69,7 @@ impl FailedPath {
         else {
             return Vec::new();
         };
-        paths.sort_by_key(|path| path.error.cause);
+        paths.compact_sort_by_key(|path| path.error.cause);
 
         let outcomes = tcp_addresses(addresses).map(Self::to_address).collect_vec();
         let have_all_failed = outcomes.iter().all(Option::is_some);

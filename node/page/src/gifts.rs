@@ -11,6 +11,7 @@ use allod_messages::{
     Message,
     fields::{self, field_label, kind_label, split_path},
 };
+use allod_protocol::model::sorting::CompactSort;
 use maud::{Html, html};
 
 use crate::{
@@ -62,7 +63,7 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let mut waiting = reader.list_first_page(ListGifts::new()).await?;
     // A check of her age counts towards nothing, and the company's screen tells of it.
     waiting.retain(|gift| gift.awaits_decision() && gift.kind != CHECK_KIND);
-    waiting.sort_by_cached_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
+    waiting.compact_sort_by_cached_key(|gift| (gift.peer.clone(), Reverse(gift.records)));
 
     let by_giver = waiting.chunk_by(|gift, next| gift.id == next.id);
     Ok(by_giver

@@ -2,7 +2,7 @@
 
 use allod_api::{GrantJson, HeldValueJson, ListHeldValues, PeerJson, Url};
 use allod_messages::fields::group_fields;
-use allod_protocol::step::command::GrantState;
+use allod_protocol::{model::sorting::CompactSort, step::command::GrantState};
 use allod_text::time_text;
 use maud::{Html, ToHtml, html};
 
@@ -18,7 +18,7 @@ pub async fn load_card(
     given: &[GrantJson],
 ) -> Result<Html, PageError> {
     let mut orders = Vec::from_iter(given.iter().filter(|loan| loan.parcel.is_some()));
-    orders.sort_by_key(|order| std::cmp::Reverse(order.from));
+    orders.compact_sort_by_key(|order| std::cmp::Reverse(order.from));
     let (open, ended): (Vec<_>, Vec<_>) = orders.into_iter().partition(|order| order.is_open());
 
     let mut open_rows = Vec::new();

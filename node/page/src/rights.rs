@@ -16,7 +16,7 @@ use allod_messages::{
     fields::{kind_label, split_path},
     rights::{letter_of, path, state_text},
 };
-use allod_protocol::model::target::IS_PHONE_BUILD;
+use allod_protocol::model::{sorting::CompactSort, target::IS_PHONE_BUILD};
 use futures::FutureExt;
 use maud::{Html, ToHtml, html};
 
@@ -50,7 +50,7 @@ async fn show_list(context: PageContext) -> PageResult {
     requests.retain(is_listed);
 
     // Open requests come first, the most urgent on top.
-    requests.sort_by_key(|request| {
+    requests.compact_sort_by_key(|request| {
         let next_day = request.next.as_ref().map(|next| next.on);
         (next_day.is_none(), next_day)
     });
@@ -112,7 +112,7 @@ pub fn company_of(view: &LetterJson) -> String {
 /// Renders the card of requests on a company's page: the open ones first, and then the newest.
 pub fn sent(requests: &[RequestJson]) -> Html {
     let mut listed = Vec::from_iter(requests.iter().filter(|request| is_listed(request)));
-    listed.sort_by_key(|request| (request.next.is_none(), Reverse(request.asked)));
+    listed.compact_sort_by_key(|request| (request.next.is_none(), Reverse(request.asked)));
     listed.truncate(LINES_PER_PAGE);
     let (first, rest) = listed.split_at(listed.len().min(UNFOLDED_MAX));
 

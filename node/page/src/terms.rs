@@ -11,7 +11,7 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_messages::terms::title;
-use allod_protocol::sharing::terms::sets;
+use allod_protocol::{model::sorting::CompactSort, sharing::terms::sets};
 use axum::response::Response;
 use maud::{Html, ToHtml, html};
 
@@ -47,7 +47,7 @@ async fn terms_screen(context: PageContext) -> PageResult {
         .list_at_least(LISTED_MAX, ListProposals::new())
         .await?;
     proposals.reverse();
-    proposals.sort_by_key(|proposal| (proposal.answers.is_empty(), proposal.ended));
+    proposals.compact_sort_by_key(|proposal| (proposal.answers.is_empty(), proposal.ended));
 
     let mut agreements = Card::new("terms-page-agreements");
     if proposals.is_empty() {

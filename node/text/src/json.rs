@@ -8,7 +8,10 @@
 //! A member of a list or map may be `{"type", "value"}`, for example to mark a text as a date.
 //! [`to_typed_json`] always writes that form, and loses nothing.
 
-use allod_protocol::model::value::{Decimal, Scalar, Type, Value, ValueError};
+use allod_protocol::model::{
+    sorting::CompactSort,
+    value::{Decimal, Scalar, Type, Value, ValueError},
+};
 use data_encoding::BASE64;
 use serde::{Deserialize as _, Deserializer, de::DeserializeOwned};
 use serde_json::{Map, Number, Value as Json, json};
@@ -75,7 +78,7 @@ pub fn from_json(expected: Type, json: &Json) -> Result<Value, ValueError> {
                 .iter()
                 .map(|(name, member)| Ok((name.clone(), member_from_json(member)?)))
                 .collect::<Result<Vec<_>, ValueError>>()?;
-            pairs.sort_by(|(left, _), (right, _)| left.cmp(right));
+            pairs.compact_sort_by(|(left, _), (right, _)| left.cmp(right));
             Value::Map(pairs).validated()
         }
         (Type::List | Type::Map, _) => Err(wrong_type_error(expected, json)),

@@ -18,6 +18,7 @@ use crate::{
         id::RelationshipId,
         limits::{NAME_MAX_BYTES, SYSTEMS_MAX},
         refusal::Refusal,
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{subject, unreviewed::Unreviewed},
@@ -150,7 +151,7 @@ impl System {
     /// Loads all systems, sorted by name.
     pub fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let mut systems = tx.scan_values::<Self>(&Key::table(Table::Systems))?;
-        systems.sort_by(|a, b| a.name.cmp(&b.name));
+        systems.compact_sort_by(|a, b| a.name.cmp(&b.name));
         Ok(systems)
     }
 

@@ -6,6 +6,7 @@ use crate::{
         codec::{Coded, DecodeError},
         id::{GrantId, LogId},
         limits::ENTRY_MAX_BYTES,
+        sorting::CompactSort,
     },
     peer::{
         entry_handler::{self, EntryHandler, LogContext, LogLine, LogMessages, Verdict},
@@ -215,7 +216,7 @@ impl Body {
                 extras: Vec::new(),
             }),
         );
-        kinds.sort_by_key(|spoken| spoken.kind);
+        kinds.compact_sort_by_key(|spoken| spoken.kind);
         Speaks { kinds }
     }
 

@@ -19,6 +19,7 @@ use crate::{
         lookup::PeerLookup,
         path::{Path, Selector},
         refusal::Refusal,
+        sorting::CompactSort,
         target::IS_PHONE_BUILD,
         time::Timestamp,
     },
@@ -300,7 +301,7 @@ impl EngineState {
             }
             AnyCommand::Peers {} => {
                 let mut peers = self.peer_views(tx, &Relationship::load_all(tx)?)?;
-                peers.sort_by(|one, other| one.peer.cmp(&other.peer));
+                peers.compact_sort_by(|one, other| one.peer.cmp(&other.peer));
                 command::Peers::box_output(peers)
             }
             AnyCommand::SomePeers { after, limit } => {
@@ -601,7 +602,7 @@ impl EngineState {
                 && !self.sessions.is_connected(peer.id)
                 && self.dialler.last_problem(peer.id).is_some()
         });
-        failing.sort_by(|one, other| one.petname.cmp(&other.petname));
+        failing.compact_sort_by(|one, other| one.petname.cmp(&other.petname));
         failing.truncate(limit);
         self.peer_views(tx, &failing)
     }

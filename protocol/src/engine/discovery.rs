@@ -10,6 +10,7 @@ use crate::{
     model::{
         address::any_may_be_local,
         local_network::{LocalListener, PrivateAddresses},
+        sorting::CompactSort,
     },
     operations::view,
     peer::{company_key, relationship::Relationship, relays},
@@ -128,7 +129,7 @@ impl EngineState {
             }
         }
 
-        ranked.sort_by_key(|(rank, _)| *rank);
+        ranked.compact_sort_by_key(|(rank, _)| *rank);
         Ok(ranked
             .into_iter()
             .map(|(_, key)| Audience::Person(key))

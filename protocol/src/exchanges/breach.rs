@@ -11,6 +11,7 @@ use crate::{
         limits::{SELECTORS_MAX, TEXT_MAX_BYTES},
         path::Selector,
         refusal::Refusal,
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{
@@ -317,7 +318,7 @@ impl Task for ListBreaches {
             }
         }
 
-        views.sort_by_key(|view| std::cmp::Reverse(view.breach.at));
+        views.compact_sort_by_key(|view| std::cmp::Reverse(view.breach.at));
         Ok(views)
     }
 }

@@ -19,6 +19,7 @@ use crate::{
         id::RelationshipId,
         path::{FieldName, Kind, Selector},
         schema::strip_number_suffix,
+        sorting::CompactSort,
         time::Timestamp,
         value::{Scalar, Value},
     },
@@ -163,7 +164,7 @@ pub(crate) fn decide(
     }
 
     let mut rules = Rule::load_all(tx)?;
-    rules.sort_by_key(|(_, rule)| rule.lends);
+    rules.compact_sort_by_key(|(_, rule)| rule.lends);
     for (id, rule) in rules.into_iter().filter(|(_, rule)| rule.applies_to(ask)) {
         if !rule.lends {
             return Ok(Some((id, None)));

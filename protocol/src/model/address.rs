@@ -4,7 +4,10 @@ use std::net::{IpAddr, Ipv6Addr};
 
 use allod_crypto::pairing::{DialAddress, Host, Transport};
 
-use crate::model::limits::{ADDRESSES_MAX, DOMAIN_MAX_BYTES};
+use crate::model::{
+    limits::{ADDRESSES_MAX, DOMAIN_MAX_BYTES},
+    sorting::CompactSort,
+};
 
 /// Converts a multiaddr to an invitation's address, if an invitation can hold it.
 #[must_use]
@@ -101,7 +104,7 @@ fn cover_all_networks(addresses: &[&String]) -> Vec<String> {
     };
 
     let mut kept: Vec<usize> = (0..addresses.len()).collect();
-    kept.sort_by_key(|index| rank(*index));
+    kept.compact_sort_by_key(|index| rank(*index));
     kept.truncate(ADDRESSES_MAX);
     kept.sort_unstable();
     kept.into_iter()

@@ -5,6 +5,7 @@
 
 use std::fmt;
 
+use crate::model::sorting::CompactSort;
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization;
 
@@ -118,7 +119,7 @@ fn nearest_terms(word: &str) -> Vec<&'static str> {
         scored.push((best, *term));
     }
 
-    scored.sort();
+    scored.compact_sort();
     scored.into_iter().take(3).map(|(_, term)| term).collect()
 }
 

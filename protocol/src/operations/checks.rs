@@ -12,6 +12,7 @@ use crate::{
         lookup::PeerLookup,
         path::{Kind, RecordPath},
         refusal::Refusal,
+        sorting::CompactSort,
         time::Timestamp,
         value::{Date, Moment, Scalar, Value},
     },
@@ -157,7 +158,7 @@ impl Task for ListChecks {
         } else {
             load_given_checks(tx, &peer, &kind)?
         };
-        checks.sort_by_key(|check| Reverse((check.on, check.written_at)));
+        checks.compact_sort_by_key(|check| Reverse((check.on, check.written_at)));
         checks.truncate(LISTED_MAX);
         Ok(checks)
     }

@@ -13,6 +13,7 @@ use crate::{
         lookup::PeerLookup,
         path::{FieldPath, ONLY_FOR, RecordPath, Selector},
         relay::ComputedAnswer,
+        sorting::CompactSort,
     },
     operations::view,
     peer::{case::Case, relationship::Relationship},
@@ -145,7 +146,7 @@ struct OpenGrant {
 fn load_open_grants(tx: &Tx<'_>, peer: &Relationship) -> StepResult<Vec<OpenGrant>> {
     let mut grants = Grant::load_all_with(tx, peer.id)?;
     grants.retain(Grant::is_ours);
-    grants.sort_by_key(|grant| (grant.not_before, grant.granted_in.map(|(_, at)| at)));
+    grants.compact_sort_by_key(|grant| (grant.not_before, grant.granted_in.map(|(_, at)| at)));
 
     let mut open = Vec::new();
     for grant in grants {

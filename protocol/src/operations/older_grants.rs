@@ -8,6 +8,7 @@ use crate::{
         path::{RecordPath, Selector},
         postal,
         purpose::Purpose,
+        sorting::CompactSort,
         time::Timestamp,
     },
     operations::view,
@@ -60,7 +61,7 @@ impl Task for ListOlderGrants {
                 && older.parcel.is_none()
                 && self.is_outlasted_by(older, &address)
         });
-        grants.sort_by_key(|grant| (grant.not_before, grant.id));
+        grants.compact_sort_by_key(|grant| (grant.not_before, grant.id));
 
         let mut views = Vec::new();
         for grant in &grants {

@@ -6,7 +6,7 @@ use std::cmp::Reverse;
 use crate::{
     back_office::{audit, systems::System},
     exchanges::rights::{self, Request},
-    model::{audit::AuditAction, id::RelationshipId, path::Kind},
+    model::{audit::AuditAction, id::RelationshipId, path::Kind, sorting::CompactSort},
     operations::customer_list::{NUMBER_FIELD, load_indexed_records},
     peer::{case::Case, chosen_labels::ChosenLabels, relationship::Relationship},
     record::{self, RecordRow},
@@ -87,7 +87,7 @@ impl Task for ReadPeerOverview {
 fn list_asks(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<AskView>> {
     let mut asks = Ask::load_all_with(tx, peer.id)?;
     asks.retain(|ask| !ask.is_own_order());
-    asks.sort_by_key(|ask| (ask.is_over(), Reverse(ask.at)));
+    asks.compact_sort_by_key(|ask| (ask.is_over(), Reverse(ask.at)));
     asks.truncate(LISTED_MAX);
     Ok(asks
         .into_iter()
@@ -97,7 +97,7 @@ fn list_asks(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<AskView>> {
 
 fn list_requests(tx: &Tx<'_>, peer: RelationshipId) -> StepResult<Vec<rights::RequestView>> {
     let mut requests = Request::load_all_with(tx, peer)?;
-    requests.sort_by_key(|request| (request.is_over(), Reverse(request.body.asked)));
+    requests.compact_sort_by_key(|request| (request.is_over(), Reverse(request.body.asked)));
 
     let mut views = Vec::new();
     for request in requests.into_iter().take(LISTED_MAX) {
@@ -114,7 +114,7 @@ fn list_proposals(tx: &mut Tx<'_>, peer: String) -> StepResult<Vec<terms::Propos
     };
     let mut proposals = list.run(tx)?.items;
     proposals.reverse();
-    proposals.sort_by_key(|view| !view.proposal.is_our_turn());
+    proposals.compact_sort_by_key(|view| !view.proposal.is_our_turn());
     proposals.truncate(LISTED_MAX);
     Ok(proposals)
 }
@@ -131,7 +131,7 @@ fn count_sharing_number(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<u64> {
 /// The records about a customer, the last changed first.
 fn load_records_about(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<RecordRow>> {
     let mut rows = load_indexed_records(tx, &Key::records_about(peer), RECORDS_COUNTED)?;
-    rows.sort_by_cached_key(|row| Reverse(row.fields.iter().map(|field| field.at).max()));
+    rows.compact_sort_by_cached_key(|row| Reverse(row.fields.iter().map(|field| field.at).max()));
     Ok(rows)
 }
 

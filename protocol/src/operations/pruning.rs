@@ -16,7 +16,10 @@ use crate::{
         rights::{Request, rows::AuxiliaryRows},
         threads,
     },
-    model::id::{GrantId, RelationshipId},
+    model::{
+        id::{GrantId, RelationshipId},
+        sorting::CompactSort,
+    },
     peer::{
         backlog::Backlog,
         case::{Case, CaseTable},
@@ -103,7 +106,7 @@ pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
         }
     }
     parts.retain(|(growth, ..)| *growth < 0);
-    parts.sort_by_key(|(growth, ..)| *growth);
+    parts.compact_sort_by_key(|(growth, ..)| *growth);
 
     let mut shortened = BTreeSet::new();
     for (_, peer, part) in parts {

@@ -25,6 +25,7 @@ use crate::{
         path::{FieldName, FieldPath, Kind, RecordPath, Selector},
         postal,
         postal::Line,
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{
@@ -652,7 +653,7 @@ impl Task for ListGrants {
                 .is_none_or(|direction| direction == grant.direction)
         });
         crate::exchanges::check_ins::orders::drop_old_orders(&mut grants);
-        grants.sort_by_key(|grant| (grant.not_before, grant.id));
+        grants.compact_sort_by_key(|grant| (grant.not_before, grant.id));
         let Listing { items, next } = self
             .page
             .select(grants, |grant| grant.shown_id.to_full_string());
@@ -775,7 +776,7 @@ impl Task for ListAsks {
             Ask::load_all(tx)?
         };
         asks.retain(|ask| !ask.is_own_order());
-        asks.sort_by_key(|ask| (ask.at, ask.id));
+        asks.compact_sort_by_key(|ask| (ask.at, ask.id));
         asks.retain(|ask| {
             self.direction
                 .is_none_or(|direction| direction == ask.direction)

@@ -11,7 +11,7 @@ use allod_crypto::{Role, SigningIdentity};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::{codec::Coded, id::RelationshipId, time::Timestamp},
+    model::{codec::Coded, id::RelationshipId, sorting::CompactSort, time::Timestamp},
     peer::{company_key, relationship::Relationship, subject},
     step::{
         command::NodeKind,
@@ -227,7 +227,7 @@ pub(crate) fn remember(tx: &mut Tx<'_>, peer: RelationshipId, key: [u8; 32]) -> 
 pub(crate) fn find_company(tx: &Tx<'_>, key: &[u8; 32]) -> StoreResult<Option<Relationship>> {
     let mut rows = ProvenKeys::load_all(tx)?;
     rows.retain(|(_, proven)| proven.present == *key);
-    rows.sort_by_key(|(_, proven)| proven.at);
+    rows.compact_sort_by_key(|(_, proven)| proven.at);
 
     for (id, _) in rows {
         let peer = Relationship::load(tx, id)?;

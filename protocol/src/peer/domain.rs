@@ -18,6 +18,7 @@ use crate::{
         limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, RELAYS_MAX},
         refusal::Refusal,
         relay::MailboxAddress,
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{
@@ -489,7 +490,7 @@ impl Task for NextCheck {
         }
 
         let mut rows = tx.scan_all::<DomainChecks>(&DomainChecks::prefix())?;
-        rows.sort_by_key(|(_, checks)| (!checks.needs_addresses, checks.next_check_at));
+        rows.compact_sort_by_key(|(_, checks)| (!checks.needs_addresses, checks.next_check_at));
         for (key, checks) in rows {
             let peer = Relationship::load(tx, RelationshipId::from_bytes(key.last_id()))?;
             // For a closed relationship, the file is fetched only to find a company that has not

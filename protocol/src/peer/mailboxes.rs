@@ -12,6 +12,7 @@ use crate::{
     model::{
         limits::{PEER_MAILBOXES_MAX, RELAYS_MAX},
         relay::{MailboxAddress, MailboxName, MailboxSecret, RelayAccess, RelayUrl},
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{relays, relays::Relay},
@@ -87,7 +88,7 @@ impl RelationshipMailboxes {
             own.truncate(PEER_MAILBOXES_MAX);
         }
 
-        own.sort();
+        own.compact_sort();
         let new_urls = own.iter().map(|access| &access.url);
         let old_urls = self.own_relays.iter().map(|access| &access.url);
         self.needs_announcing |= !new_urls.eq(old_urls);

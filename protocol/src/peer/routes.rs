@@ -9,6 +9,7 @@ use crate::{
         limits::{FORMER_MAILBOXES_MAX, FORMER_MAILBOXES_RETENTION, RELAYS_MAX},
         refusal::Refusal,
         relay::{MailboxAddress, MailboxName, MailboxSecret, RelayAccess, RelayUrl},
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{
@@ -153,7 +154,7 @@ impl Relationship {
     pub(crate) fn recall_relays(&self, now: Timestamp) -> Vec<RelayUrl> {
         let mailboxes = self.recall_mailboxes(now);
         let mut relays = Vec::from_iter(mailboxes.into_iter().map(|(relay, _)| relay.url));
-        relays.sort();
+        relays.compact_sort();
         relays.dedup();
         relays
     }
@@ -174,7 +175,7 @@ impl Relationship {
             .map(|address| address.relay.clone())
             .collect();
         relays.retain(|url| self.mailboxes.access_to(url).is_none());
-        relays.sort();
+        relays.compact_sort();
         relays.dedup();
         relays
     }

@@ -25,6 +25,7 @@ use crate::{
         purpose::Purpose,
         refusal::Refusal,
         relay::ComputedAnswer,
+        sorting::CompactSort,
         time::Timestamp,
         value::Value,
     },
@@ -373,7 +374,9 @@ pub fn list(
         records.retain(|id, _| *id == only.to_string());
     }
 
-    records.values_mut().for_each(|view| view.fields.sort());
+    records
+        .values_mut()
+        .for_each(|view| view.fields.compact_sort());
     let rest = records
         .into_values()
         .filter(|view| page.after.as_ref().is_none_or(|after| view.id > *after));

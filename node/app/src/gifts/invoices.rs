@@ -12,7 +12,7 @@ use allod_api::{
 use allod_finance::days_between;
 use allod_messages::{fields::split_path, plain, record_text::text_in};
 use allod_protocol::{
-    model::{time::Timestamp, value::Date},
+    model::{sorting::CompactSort, time::Timestamp, value::Date},
     sharing::gift::acceptance::{Decision, ListDecisions},
 };
 use allod_text::account::{self, Account};
@@ -76,8 +76,8 @@ pub(super) async fn list_invoices(api: Api, _: ListInvoices) -> Reply<Items<Invo
     })
     .await?;
 
-    invoices.sort_by(|one, other| other.date.cmp(&one.date));
-    invoices.sort_by_cached_key(|invoice| match invoice.state {
+    invoices.compact_sort_by(|one, other| other.date.cmp(&one.date));
+    invoices.compact_sort_by_cached_key(|invoice| match invoice.state {
         InvoiceState::Due => (false, invoice.due.is_none(), invoice.due.clone()),
         _ => (true, true, None),
     });
@@ -239,7 +239,7 @@ fn describe_all(mut documents: Vec<Document>) -> Vec<InvoiceJson> {
     }
 
     let mut oldest_first = Vec::from_iter(0..documents.len());
-    oldest_first.sort_by_key(|index| documents[*index].position());
+    oldest_first.compact_sort_by_key(|index| documents[*index].position());
     let targets = find_targets(&documents, &oldest_first);
 
     for invoice in 0..documents.len() {

@@ -11,6 +11,7 @@ use allod_api::{Items, Request, Url};
 use allod_client::{Client, ClientError, JsonRequest, PendingAnswer};
 use allod_finance::days_between;
 use allod_messages::HtmlExt;
+use allod_protocol::model::sorting::CompactSort;
 use jiff::{Span, civil::Date};
 use maud::{Html, Output, ToHtml, html};
 use serde::de::DeserializeOwned;
@@ -104,7 +105,7 @@ pub(super) enum Urgency {
 
 /// Sorts items by urgency, deadline, money and rank. Equal items keep the order of their source.
 pub(super) fn sort_items(items: &mut [NewsItem], today: Date) {
-    items.sort_by_cached_key(|item| {
+    items.compact_sort_by_cached_key(|item| {
         let (deadline, cents) = item.trusted_deadline_and_cents();
         let deadline = deadline.unwrap_or(Date::MAX);
         (item.urgency(today), deadline, Reverse(cents), item.rank)
@@ -125,7 +126,7 @@ pub fn interleave_by_sender<'t, T>(
         *count += 1;
     }
 
-    numbered.sort_by_key(|(round, _)| *round);
+    numbered.compact_sort_by_key(|(round, _)| *round);
     numbered.into_iter().map(|(_, item)| item).collect()
 }
 

@@ -10,7 +10,10 @@ use allod_api::{
     AskJson, AskWay, DoubtJson, EntryJson, GrantJson, ListAsks, ListChanges, ListPeers,
     OptionalWord, PeerJson, ReadRecent,
 };
-use allod_protocol::step::command::{AskState, NodeKind, PeerState};
+use allod_protocol::{
+    model::sorting::CompactSort,
+    step::command::{AskState, NodeKind, PeerState},
+};
 use tokio::sync::Mutex;
 
 use super::{context::PageContext, page_error::PageError};
@@ -201,7 +204,7 @@ impl Overview {
 
         // The sort is stable, so entries of one company with the same time keep their order.
         self.latest_entries
-            .sort_by_key(|entry| std::cmp::Reverse(entry.at));
+            .compact_sort_by_key(|entry| std::cmp::Reverse(entry.at));
         self.latest_entries.truncate(CACHED_ENTRIES_MAX);
         Ok(self)
     }

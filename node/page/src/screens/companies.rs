@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use allod_api::PeerJson;
 use allod_messages::HtmlExt;
-use allod_protocol::step::command::PeerState;
+use allod_protocol::{model::sorting::CompactSort, step::command::PeerState};
 use maud::{Html, ToHtml, html};
 
 use crate::{
@@ -64,7 +64,7 @@ async fn companies_screen(context: PageContext, query: FormData) -> PageResult {
 
     let mut names = connected_names(&overview, search);
     names.retain(|name| others.peers.iter().all(|peer| peer != name));
-    names.sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
+    names.compact_sort_by_cached_key(|name| (!holdings.contains_key(*name), name.to_lowercase()));
     let shown = peers::views(&context, context.current_page(&names)).await?;
     let table = Table::new("page-companies-connected", "companies-company")
         .column("companies-has")

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeMap, sync::LazyLock};
 
-use allod_protocol::model::postal::Line;
+use allod_protocol::model::{postal::Line, sorting::CompactSort};
 use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 
 use crate::lang::Lang;
@@ -75,7 +75,7 @@ impl Country {
     #[must_use]
     pub fn sorted(lang: Lang) -> Vec<&'static Self> {
         let mut countries = Vec::from_iter(Self::all());
-        countries.sort_by_cached_key(|country| fold(country.name(lang)));
+        countries.compact_sort_by_cached_key(|country| fold(country.name(lang)));
         countries
     }
 

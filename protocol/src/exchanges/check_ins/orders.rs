@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::receipt::OwnCheckIn;
 use crate::{
-    model::{id::RelationshipId, refusal::Refusal},
+    model::{id::RelationshipId, refusal::Refusal, sorting::CompactSort},
     peer::case::Case,
     sharing::grant::Grant,
     step::{
@@ -60,7 +60,7 @@ pub(crate) fn drop_old_orders(grants: &mut Vec<Grant>) {
     let mut old = BTreeSet::new();
     let mut ended: Vec<&Grant> = grants.iter().collect();
     ended.retain(|grant| grant.is_ours() && grant.parcel.is_some() && grant.is_settled());
-    ended.sort_by_key(|grant| grant.ended_at());
+    ended.compact_sort_by_key(|grant| grant.ended_at());
     for grant in ended.into_iter().rev() {
         let count = counts.entry(grant.relationship).or_insert(0);
         *count += 1;

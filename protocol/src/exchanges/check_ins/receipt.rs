@@ -14,6 +14,7 @@ use crate::{
         limits::{OPENING_PATIENCE, ORDER_PATIENCE},
         path::{RecordPath, Selector},
         postal,
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{arrival, case::Case, relationship::Relationship, watch_event},
@@ -253,7 +254,7 @@ impl Task for ListOwnCheckIns {
         for row in tx.scan_values::<OwnCheckIn>(&Key::table(Table::OwnCheckIns))? {
             views.push(row.view(tx)?);
         }
-        views.sort_by_key(|view| std::cmp::Reverse(view.at));
+        views.compact_sort_by_key(|view| std::cmp::Reverse(view.at));
         Ok(views)
     }
 }

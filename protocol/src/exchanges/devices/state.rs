@@ -10,6 +10,7 @@ use crate::{
         limits::{DEVICE_DETAIL_MAX_BYTES, DEVICE_GRANTS_MAX_BYTES, SELECTORS_MAX},
         path::{FieldPath, Selector},
         purpose::Purpose,
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{case::Case, petname::is_valid_petname, relationship::Relationship},
@@ -200,7 +201,7 @@ pub(super) fn active_grants(tx: &Tx<'_>) -> StoreResult<Vec<(Relationship, Grant
         }
     }
 
-    grants.sort_by_key(|(_, grant)| std::cmp::Reverse((grant.not_before, grant.id)));
+    grants.compact_sort_by_key(|(_, grant)| std::cmp::Reverse((grant.not_before, grant.id)));
     Ok(grants)
 }
 

@@ -7,6 +7,7 @@ use super::own::{Destination, OfferIndex, OutgoingPost, OwnOffer, SellerRow, Sig
 use crate::{
     model::{
         relay::{Area, MailboxAddress, MailboxSecret, OfferId, RelayAccess, RelayUrl},
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{
@@ -110,7 +111,7 @@ pub(super) fn sign_offer(
 /// The countries of an offer's areas, sorted and without duplicates.
 fn countries_of(offer: &Offer) -> Vec<Area> {
     let mut countries: Vec<Area> = offer.areas.iter().map(Area::country).collect();
-    countries.sort();
+    countries.compact_sort();
     countries.dedup();
     countries
 }

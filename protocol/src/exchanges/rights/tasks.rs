@@ -18,6 +18,7 @@ use crate::{
         path::{FieldName, Path, RecordId, RecordPath, Selector},
         postal::{self, Line},
         refusal::Refusal,
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{capabilities, case::Case, log, relationship::Relationship, subject},
@@ -478,9 +479,9 @@ impl Task for ListRequests {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<RequestView>> {
         let mut requests = Request::load_all(tx)?;
         requests.retain(|request| self.ours.is_none_or(|ours| ours == request.is_ours));
-        requests.sort_by_key(|request| (request.body.asked, request.shown_id));
+        requests.compact_sort_by_key(|request| (request.body.asked, request.shown_id));
         if self.ours == Some(false) {
-            requests.sort_by_cached_key(|request| {
+            requests.compact_sort_by_cached_key(|request| {
                 if request.is_over() {
                     Timestamp::NEVER
                 } else {
@@ -514,7 +515,7 @@ impl Task for ListWaiting {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Listing<RequestView>> {
         let mut requests = Request::load_all_open(tx)?;
         requests.retain(|request| !request.is_ours);
-        requests.sort_by_cached_key(|request| {
+        requests.compact_sort_by_cached_key(|request| {
             (request.answer_due(), request.body.asked, request.shown_id)
         });
         list_page(tx, &self.0, requests)

@@ -8,7 +8,7 @@ use crate::{
         breach,
         rights::{Request, Right},
     },
-    model::{path::Selector, postal, relay::ComputedAnswer, time::Timestamp},
+    model::{path::Selector, postal, relay::ComputedAnswer, sorting::CompactSort, time::Timestamp},
     peer::{
         case::Case,
         domain::{self, State},
@@ -86,7 +86,7 @@ pub(super) fn load_precedents(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<V
 
     let mut given = Grant::load_all_with(tx, peer.id)?;
     given.retain(|grant| grant.is_ours() && grant.mode != Mode::Give);
-    given.sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
+    given.compact_sort_by_key(|grant| std::cmp::Reverse(grant.not_before));
     let revoked: Vec<_> = given.iter().flat_map(revoked_by_person).collect();
 
     let mut precedents = Vec::new();

@@ -6,7 +6,10 @@ use std::collections::BTreeSet;
 
 use super::{Rule, RuleAnswer, precedents};
 use crate::{
-    model::{id::AskId, path::Selector, refusal::Refusal, time::Timestamp, value::Value},
+    model::{
+        id::AskId, path::Selector, refusal::Refusal, sorting::CompactSort, time::Timestamp,
+        value::Value,
+    },
     peer::{case::Case, relationship::Relationship},
     record::{self, SOURCE_TYPED},
     sharing::{ask::Ask, grant::Grant},
@@ -227,12 +230,14 @@ impl Task for ListRules {
             });
         }
 
-        outcomes.sort_by_key(|outcome| std::cmp::Reverse(outcome.at));
+        outcomes.compact_sort_by_key(|outcome| std::cmp::Reverse(outcome.at));
         let mut views: Vec<RuleView> = Rule::load_all(tx)?
             .into_iter()
             .map(|(id, rule)| to_view(tx, id, rule))
             .collect::<Result<_, _>>()?;
-        views.sort_by_cached_key(|view| (view.rule.lends, view.name.is_none(), view.name.clone()));
+        views.compact_sort_by_cached_key(|view| {
+            (view.rule.lends, view.name.is_none(), view.name.clone())
+        });
         Ok((views, outcomes))
     }
 }
@@ -274,7 +279,7 @@ impl Task for ListLendable {
         let named: BTreeSet<String> = rules.filter_map(|(_, rule)| rule.peer).collect();
         let mut peers = Relationship::load_all(tx)?;
         peers.retain(|peer| !named.contains(&peer.id.to_full_string()));
-        peers.sort_by(|one, other| one.petname.cmp(&other.petname));
+        peers.compact_sort_by(|one, other| one.petname.cmp(&other.petname));
 
         let mut companies = Vec::new();
         for peer in peers {

@@ -12,6 +12,7 @@ use crate::{
         codec::Coded,
         id::{OutboundId, RelationshipId},
         limits::{IDLE_SESSIONS_MAX, SESSIONS_MAX},
+        sorting::CompactSort,
     },
     step::{effect::SessionRef, store::StoreResult, tx::Tx},
     wire::{dismissal::Dismissal, session::SessionRequest},
@@ -164,7 +165,9 @@ impl Sessions {
             });
         }
 
-        candidates.sort_by_key(|session| (session.guest, session.newest_first, session.renewed_at));
+        candidates.compact_sort_by_key(|session| {
+            (session.guest, session.newest_first, session.renewed_at)
+        });
         let leaving: Vec<_> = candidates
             .into_iter()
             .take(surplus)

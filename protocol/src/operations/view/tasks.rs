@@ -9,6 +9,7 @@ use crate::{
         postal,
         purpose::Purpose,
         refusal::Refusal,
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{case::Case, relationship::Relationship},
@@ -201,7 +202,7 @@ impl Task for GrantDetail {
             positions.extend(found.iter().map(|entry| (log, entry.seq)));
             entries.extend(found);
         }
-        entries.sort_by_key(|entry| entry.at);
+        entries.compact_sort_by_key(|entry| entry.at);
 
         let mut used = usage::listing::list_in_entries(tx, relationship.id, &positions)?;
         used.retain(|used| used.grant == view.grant);

@@ -17,6 +17,7 @@ use crate::{
         id::CodeId,
         limits::{CARD_LIFETIME, CODES_MAX, DOMAIN_MAX_BYTES},
         refusal::Refusal,
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{arrival::PlannedAsk, card_key, company_key, domain, subject, unreviewed::Unreviewed},
@@ -186,7 +187,7 @@ impl CodeRow {
     pub(crate) fn load_active(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let mut rows = Self::load_all(tx)?;
         rows.retain(|row| row.withdrawn_at.is_none());
-        rows.sort_by_key(|row| std::cmp::Reverse(row.created_at));
+        rows.compact_sort_by_key(|row| std::cmp::Reverse(row.created_at));
         Ok(rows)
     }
 

@@ -13,6 +13,7 @@ use crate::{
         limits::RELAYS_MAX,
         refusal::Refusal,
         relay::{MailboxAddress, MailboxName, QuoteRequestId, RelayUrl},
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{arrival::PlannedAsk, domain::DomainClaim, platform::Platform},
@@ -233,6 +234,6 @@ pub(super) fn pick_addresses(addresses: &[String]) -> Vec<DialAddress> {
         chosen.extend(others.into_iter().next());
     }
     // QUIC comes first, because its handshake is hybrid.
-    chosen.sort_by_key(|address| address.transport != Transport::Quic);
+    chosen.compact_sort_by_key(|address| address.transport != Transport::Quic);
     chosen
 }

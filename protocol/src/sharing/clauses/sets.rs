@@ -11,6 +11,7 @@ use crate::{
         path::{FieldPath, Kind},
         purpose::Purpose,
         refusal::Refusal,
+        sorting::CompactSort,
         value::{Scalar, Value},
     },
     peer::subject,
@@ -142,7 +143,7 @@ fn compose<'t>(typed: impl Iterator<Item = &'t str>) -> Result<Vec<Clause>, Refu
         }
     }
 
-    all.sort_by_cached_key(|clause| {
+    all.compact_sort_by_cached_key(|clause| {
         clauses::predefined_index(&clause.machine).unwrap_or(usize::MAX)
     });
     let text = TermsText {

@@ -14,6 +14,7 @@ use crate::{
         id::{GrantId, RelationshipId, Scoped},
         path::{FieldName, FieldPath, Kind, RecordPath},
         refusal::Refusal,
+        sorting::CompactSort,
     },
     peer::{
         case::Case,
@@ -405,7 +406,7 @@ impl Task for ListDecisions {
             }
         }
 
-        decisions.sort_by(|a, b| a.peer.cmp(&b.peer));
+        decisions.compact_sort_by(|a, b| a.peer.cmp(&b.peer));
         Ok(decisions)
     }
 }

@@ -6,7 +6,9 @@ use std::cmp::Reverse;
 
 use super::{AgreementId, Negotiation, NegotiationState, Proposal, check_parties, propose};
 use crate::{
-    model::{id::AskId, lookup::PeerLookup, purpose::Purpose, refusal::Refusal},
+    model::{
+        id::AskId, lookup::PeerLookup, purpose::Purpose, refusal::Refusal, sorting::CompactSort,
+    },
     peer::{capabilities::peer_reads, case::Case, relationship::Relationship, subject},
     sharing::{
         agent::Agent,
@@ -84,7 +86,7 @@ pub(super) fn choose(
     // Signed agreements come first, and the newest first among equals.
     let mut proposals = Proposal::load_all_with(tx, peer.id)?;
     proposals.retain(|proposal| !proposal.has_lapsed(tx.wall()));
-    proposals.sort_by_key(|proposal| {
+    proposals.compact_sort_by_key(|proposal| {
         (
             proposal.agreement.is_none(),
             Reverse(proposal.body.steps[0].at),

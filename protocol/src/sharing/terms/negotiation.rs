@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::ProposalId;
 use crate::{
-    model::{id::AskId, limits::CARD_LIFETIME, time::Timestamp},
+    model::{id::AskId, limits::CARD_LIFETIME, sorting::CompactSort, time::Timestamp},
     peer::relationship::Relationship,
     sharing::clauses::{TermsText, encode_for_hash, is_within_limits},
     wire::{
@@ -215,7 +215,7 @@ pub fn text_hash(text: &TermsText) -> Hash {
 #[must_use]
 pub fn clauses_hash(clauses: &[Clause]) -> Hash {
     let mut clauses = clauses.to_vec();
-    clauses.sort_by(|left, right| {
+    clauses.compact_sort_by(|left, right| {
         (&left.machine, &left.sentences).cmp(&(&right.machine, &right.sentences))
     });
     clauses.dedup();

@@ -9,6 +9,7 @@ use crate::{
         id::AskId,
         lookup::{Lookup, PeerLookup},
         refusal::Refusal,
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::{case::Case, relationship::Relationship},
@@ -237,7 +238,7 @@ impl Task for ListProposals {
             self.state
                 .is_none_or(|state| state == proposal.body.state())
         });
-        proposals.sort_by_key(|proposal| (proposal.body.steps[0].at, proposal.shown_id));
+        proposals.compact_sort_by_key(|proposal| (proposal.body.steps[0].at, proposal.shown_id));
         let Listing { items, next } = self
             .page
             .select(proposals, |proposal| proposal.shown_id.to_full_string());

@@ -9,6 +9,7 @@ use super::{
 use crate::{
     model::{
         id::{LogId, RelationshipId},
+        sorting::CompactSort,
         time::Timestamp,
     },
     peer::relationship::Relationship,
@@ -141,6 +142,6 @@ fn to_views(tx: &Tx<'_>, rows: Vec<(Key, ReportRow)>) -> StoreResult<Vec<UsedVie
             kept: report.note.kept,
         });
     }
-    views.sort_by_key(|view| view.at);
+    views.compact_sort_by_key(|view| view.at);
     Ok(views)
 }

@@ -1,6 +1,7 @@
 //! Cards, the parts that fill them, and their layout.
 
 use allod_messages::HtmlExt;
+use allod_protocol::model::sorting::CompactSort;
 use maud::{Html, Output, ToHtml, html};
 
 use super::{Icon, Phrase, Tone, icon_badge, link_to, tag};
@@ -203,7 +204,7 @@ impl Notice {
     /// Renders these notices as one, with the red ones first. Each keeps its own action.
     pub fn render_joined(notices: impl IntoIterator<Item = Self>) -> Html {
         let mut notices: Vec<Self> = notices.into_iter().collect();
-        notices.sort_by_key(|notice| notice.tone != Tone::Bad);
+        notices.compact_sort_by_key(|notice| notice.tone != Tone::Bad);
 
         let mut notices = notices.into_iter();
         let Some(mut first) = notices.next() else {

@@ -10,7 +10,10 @@ use allod_messages::{
     delivery::Progress,
     fields::{self, FieldGroup, group_fields},
 };
-use allod_protocol::step::command::{Mode, PeerState, PurgeState, UnconfirmedPurge};
+use allod_protocol::{
+    model::sorting::CompactSort,
+    step::command::{Mode, PeerState, PurgeState, UnconfirmedPurge},
+};
 use itertools::Itertools;
 use maud::{Html, html};
 
@@ -232,7 +235,7 @@ fn count_uses_this_month(sources: &[String], totals: &UseTotalsJson) -> u64 {
 /// Renders for what purposes and until when the company has this selector, with a line for each end.
 fn describe_conditions(lent: &OpenGrants, selector: &str) -> Html {
     let mut purposes = lent.purposes(selector);
-    purposes.sort_by_key(|(_, end)| (end.is_none(), *end));
+    purposes.compact_sort_by_key(|(_, end)| (end.is_none(), *end));
     let has_same_end = |one, other| locale().until(one).source() == locale().until(other).source();
 
     let describe = |same_end: &[(&str, _)]| {
