@@ -19,6 +19,8 @@ pub mod purpose;
 pub mod refusal;
 pub mod relay;
 pub mod schema;
+pub mod sorting;
 pub(crate) mod suggest;
+pub mod target;
 pub mod time;
 pub mod value;

@@ -16,6 +16,8 @@ use allod_messages::{
     fields::{kind_label, split_path},
     rights::{letter_of, path, state_text},
 };
+use allod_protocol::model::{sorting::CompactSort, target::IS_PHONE_BUILD};
+use futures::FutureExt;
 use maud::{Html, ToHtml, html};
 
 use self::summary::{StateLabel, deadline_text, topic};
@@ -34,12 +36,12 @@ pub fn routes() -> Routes {
         .get("/requests", show_list)
         .get("/requests/{id}", show_request)
         .post("/requests/{id}/withdraw", withdraw)
-        .merge([outcome::routes, queue::routes])
+        .merge([outcome::routes])
 }
 
 async fn show_list(context: PageContext) -> PageResult {
     if context.is_company() {
-        return queue::show_open(context).await;
+        return queue::show_open(context).boxed().await;
     }
 
     let listing = ListRights::new().direction(RequestDirection::Out);
@@ -48,7 +50,7 @@ async fn show_list(context: PageContext) -> PageResult {
     requests.retain(is_listed);
 
     // Open requests come first, the most urgent on top.
-    requests.sort_by_key(|request| {
+    requests.compact_sort_by_key(|request| {
         let next_day = request.next.as_ref().map(|next| next.on);
         (next_day.is_none(), next_day)
     });
@@ -110,7 +112,7 @@ pub fn company_of(view: &LetterJson) -> String {
 /// Renders the card of requests on a company's page: the open ones first, and then the newest.
 pub fn sent(requests: &[RequestJson]) -> Html {
     let mut listed = Vec::from_iter(requests.iter().filter(|request| is_listed(request)));
-    listed.sort_by_key(|request| (request.next.is_none(), Reverse(request.asked)));
+    listed.compact_sort_by_key(|request| (request.next.is_none(), Reverse(request.asked)));
     listed.truncate(LINES_PER_PAGE);
     let (first, rest) = listed.split_at(listed.len().min(UNFOLDED_MAX));
 
@@ -129,7 +131,11 @@ pub fn sent(requests: &[RequestJson]) -> Html {
 async fn show_request(context: PageContext, id: String) -> PageResult {
     let request = context.call(ShowRight::new(&id)).await?;
     if !request.is_ours() {
-        return queue::show_request(&context, &request, None).await;
+        // Only a company receives requests.
+        if IS_PHONE_BUILD {
+            return Ok(redirect("/requests"));
+        }
+        return queue::show_request(&context, &request, None).boxed().await;
     }
     if let Some(letter) = letter_of(&request) {
         context
