@@ -13,7 +13,7 @@ mod secrets;
 mod singletons;
 
 use allod_crypto::Vault;
-use allod_protocol::step::store::StoreResult;
+use allod_protocol::{model::target::IS_PHONE_BUILD, step::store::StoreResult};
 
 use crate::{
     Format, SharedItem, Step, UpgradeError,
@@ -47,8 +47,14 @@ fn convert_home(rows: &mut Rows<'_>) -> Result<(), UpgradeError> {
     addresses::convert(rows)?;
     quote_requests::convert(rows)?;
     secrets::convert(rows)?;
-    let code_ids = codes::convert(rows)?;
-    singletons::convert(rows, &code_ids)?;
+    singletons::convert(rows)?;
+    let mut code_names = codes::CodeNames::new();
+    if !IS_PHONE_BUILD {
+        secrets::convert_back_office(rows)?;
+        let code_ids = codes::convert_codes(rows, &mut code_names)?;
+        singletons::convert_of_company(rows, &code_ids)?;
+    }
+    codes::convert_scans(rows, &code_names)?;
     convert_jobs(rows)?;
     // These held where a `once` loan's entries are, and who came by which code.
     rows.delete_where(b"n", |_| true)?;
@@ -140,7 +146,10 @@ fn convert_shared_item(rows: &mut Rows<'_>, item: SharedItem) -> Result<SharedIt
     let kind = name.split_once('/').map_or("", |(kind, _)| kind);
     let new_name = singletons::renamed_item(&name).unwrap_or(name.clone());
     // An item that was removed is empty.
-    if value.is_empty() || !["code", "markets", "mirror", "system"].contains(&kind) {
+    if IS_PHONE_BUILD
+        || value.is_empty()
+        || !["code", "markets", "mirror", "system"].contains(&kind)
+    {
         return Ok((new_name, value));
     }
 

@@ -8,6 +8,8 @@ mod fields;
 mod from_2;
 pub mod report;
 mod rows;
+#[cfg(test)]
+mod tests;
 
 use std::collections::BTreeSet;
 

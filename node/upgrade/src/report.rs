@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    model::{codec::Coded, time::Timestamp},
+    model::{codec::Coded, sorting::CompactSort, time::Timestamp},
     step::{
         store::StoreResult,
         table::Key,
@@ -85,7 +85,7 @@ impl Report {
     pub(crate) fn save_as_current(mut self, tx: &mut Tx<'_>) {
         self.format = CURRENT.home;
         self.at = tx.wall();
-        self.losses.sort();
+        self.losses.compact_sort();
         self.losses.dedup();
         tx.put(&Self::key(), &self);
     }

@@ -3,6 +3,7 @@
 //! Everything here is done only where it is missing, so it suits data of any earlier format.
 
 use crate::{
+    model::sorting::CompactSort,
     peer::{
         case::Case,
         chosen_labels::ChosenLabels,
@@ -47,7 +48,7 @@ pub fn complete(tx: &mut Tx<'_>) -> StoreResult<()> {
         rename_if_like_a_number(tx, &mut peer)?;
     }
 
-    addresses.sort();
+    addresses.compact_sort();
     addresses.dedup();
     lent_address::detach_removed(tx, &addresses)
 }

@@ -27,6 +27,8 @@ use crate::{
 
 /// The new id of each code, by its old one.
 pub(super) type CodeIds = BTreeMap<Id, Id>;
+/// The new name of each code, by its old id.
+pub(super) type CodeNames = BTreeMap<Id, Id>;
 
 #[derive(Deserialize)]
 struct Code<'a> {
@@ -45,9 +47,9 @@ impl Code<'_> {
     }
 }
 
-pub(super) fn convert(rows: &mut Rows<'_>) -> StoreResult<CodeIds> {
+/// Converts a company's codes, and adds their names to `names`.
+pub(super) fn convert_codes(rows: &mut Rows<'_>, names: &mut CodeNames) -> StoreResult<CodeIds> {
     let mut ids = CodeIds::new();
-    let mut names = BTreeMap::new();
     let mut apps = BTreeMap::new();
     rows.for_each(b"x", &mut |rows, key, old| {
         let (id, new) = convert_code(rows, old)?;
@@ -72,11 +74,14 @@ pub(super) fn convert(rows: &mut Rows<'_>) -> StoreResult<CodeIds> {
     {
         rows.put(b"M\0app", NewRow::of(Some(newest)));
     }
-
-    convert_arrivals(rows, &names)?;
-    drop_unreadable_invitations(rows)?;
-    drop_check_ins(rows)?;
     Ok(ids)
+}
+
+/// Converts what either side keeps of invitations and of scanned codes.
+pub(super) fn convert_scans(rows: &mut Rows<'_>, names: &CodeNames) -> StoreResult<()> {
+    convert_arrivals(rows, names)?;
+    drop_unreadable_invitations(rows)?;
+    drop_check_ins(rows)
 }
 
 /// Returns a code's new id and its new row. Every shard comes to the same ones.
@@ -118,9 +123,8 @@ pub(super) fn item_name(id: Id) -> String {
     format!("code/{}", CodeId::from_bytes(id).to_full_string())
 }
 
-/// Both sides kept the same six words, and derive the same new ones from them. `names` has the new
-/// name of each of our codes, by its old id.
-fn convert_arrivals(rows: &mut Rows<'_>, names: &BTreeMap<Id, Id>) -> StoreResult<()> {
+/// Both sides kept the same six words, and derive the same new ones from them.
+fn convert_arrivals(rows: &mut Rows<'_>, names: &CodeNames) -> StoreResult<()> {
     rows.for_each(b"Q", &mut |rows, key, old| {
         if key.len() > 17 {
             return Ok(());

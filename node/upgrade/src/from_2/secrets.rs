@@ -38,6 +38,13 @@ pub(super) fn convert(rows: &mut Rows<'_>) -> StoreResult<()> {
         new.copy(old.rest());
         Ok(new)
     })?;
+    convert_mail_accounts(rows)?;
+    // This comes last, since the present login of a relay wins over one in an older copy.
+    convert_relays(rows)
+}
+
+/// Converts a company's systems and its mirror.
+pub(super) fn convert_back_office(rows: &mut Rows<'_>) -> StoreResult<()> {
     rows.convert_each(b"^", |rows, key, old| {
         let (name, system, webhook) = split_system(old)?;
         if let Some(webhook) = webhook {
@@ -46,10 +53,7 @@ pub(super) fn convert(rows: &mut Rows<'_>) -> StoreResult<()> {
         }
         Ok(system)
     })?;
-    convert_mirror(rows)?;
-    convert_mail_accounts(rows)?;
-    // This comes last, since the present login of a relay wins over one in an older copy.
-    convert_relays(rows)
+    convert_mirror(rows)
 }
 
 /// Fills the slot of a secret. One without content is asked for, as after a restore.

@@ -25,7 +25,7 @@ fn key(name: &str) -> Vec<u8> {
     [b"M\0", name.as_bytes()].concat()
 }
 
-pub(super) fn convert(rows: &mut Rows<'_>, code_ids: &CodeIds) -> StoreResult<()> {
+pub(super) fn convert(rows: &mut Rows<'_>) -> StoreResult<()> {
     // This comes first, so that the later program's plan replaces it.
     if let Some(old) = rows.get(&key("market-backup"))? {
         rows.delete(&key("market-backup"));
@@ -35,7 +35,11 @@ pub(super) fn convert(rows: &mut Rows<'_>, code_ids: &CodeIds) -> StoreResult<()
         rows.rename(&key(from), &key(to))?;
     }
     rows.delete(&key("gifts-era"));
+    convert_confirmed_senders(rows)
+}
 
+/// Converts the rows that only a company has.
+pub(super) fn convert_of_company(rows: &mut Rows<'_>, code_ids: &CodeIds) -> StoreResult<()> {
     if let Some(old) = rows.get(&key("unreviewed"))? {
         let mut old = old.fields();
         let (systems, ids, _mirror): (bool, Vec<Id>, bool) = old.read()?;
@@ -47,8 +51,6 @@ pub(super) fn convert(rows: &mut Rows<'_>, code_ids: &CodeIds) -> StoreResult<()
     if rows.get(&key("domain"))?.is_some() {
         rows.losses.push(Loss::DomainFile);
     }
-
-    convert_confirmed_senders(rows)?;
     rename_shared_items(rows, code_ids)
 }
 

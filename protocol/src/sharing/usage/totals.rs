@@ -15,6 +15,7 @@ use crate::{
         id::GrantId,
         path::{ONLY_FOR, Selector},
         purpose::Purpose,
+        sorting::CompactSort,
         time::Timestamp,
         value::month_number,
     },
@@ -128,7 +129,7 @@ impl Totals {
         }
         let mut reports = tx.scan_all::<ReportRow>(&Key::use_reports_of(peer.id))?;
         reports.retain(|(_, report)| report.direction == Direction::Given);
-        reports.sort_by_key(|(_, report)| report.at);
+        reports.compact_sort_by_key(|(_, report)| report.at);
 
         let mut totals = Self::default();
         let mut grants = GrantCache::default();
