@@ -42,8 +42,17 @@ impl Postgres {
     /// If it is not installed, or does not start.
     #[must_use]
     pub fn start() -> Self {
+        Self::start_at(crate::free_port())
+    }
+
+    /// The same at this port.
+    ///
+    /// # Panics
+    /// If it is not installed, or does not start.
+    #[must_use]
+    pub fn start_at(port: u16) -> Self {
         let programs = programs().expect("this test needs PostgreSQL");
-        let server = Self::without_data(programs);
+        let server = Self::without_data(programs, port);
         server
             .as_owner(
                 "initdb",
@@ -68,7 +77,7 @@ impl Postgres {
     /// `synchronous_standby_names` is set.
     #[must_use]
     pub fn replica(&self) -> Self {
-        let replica = Self::without_data(self.programs.clone());
+        let replica = Self::without_data(self.programs.clone(), crate::free_port());
         let url = self.url();
         replica
             .as_owner(
@@ -88,7 +97,7 @@ impl Postgres {
         replica
     }
 
-    fn without_data(programs: PathBuf) -> Self {
+    fn without_data(programs: PathBuf, port: u16) -> Self {
         let place = tempfile::Builder::new()
             .prefix("allod-pg-")
             .tempdir()
@@ -101,7 +110,7 @@ impl Postgres {
         Self {
             place,
             programs,
-            port: crate::free_port(),
+            port,
             is_root,
         }
     }
