@@ -35,7 +35,8 @@ const CI: &[&str] = &[
     "binary(claims) | binary(documents) | binary(second_implementation) | binary(sizes)",
     "test(a_node_killed_at_any_moment_has_whatever_it_acknowledged)",
     "test(after_a_power_cut_a_node_has_whatever_it_acknowledged)",
-    "test(/^older_home::/) | test(a_phone_and_a_relay_of_version_0_1_open)",
+    "test(/^older_home::(data_folders|other_formats|plain)::/)",
+    "test(every_kept_archive_is_listed) | test(a_phone_and_a_relay_of_9288f7e3_open)",
     // One main end-to-end test for each of these: the browser, the phone, routers, mail, and
     // PostgreSQL as a mirror and as a store.
     "test(browser::the_main_job_with_a_link_that_the_browser_opens)",
@@ -155,6 +156,7 @@ pub static FULL: &[Group] = &[
         tests: &[
             "binary(faults)",
             "test(/^(bill_parsing|detachment|faults|full_disk|reader_process|resource_limits)::/)",
+            "test(/^older_home::interruptions::/)",
         ],
         run: run_tests,
     },

@@ -1,7 +1,7 @@
-//! What a phone and a relay stored with version 0.1 still opens, and so does the phone's backup at
-//! that relay.
+//! What a phone and a relay stored with an earlier program still opens, and so does the phone's
+//! backup at that relay.
 //!
-//! The archive has the phone's rows, its recovery sheet, and the data folders of the relay and of
+//! Each archive has the phone's rows, its recovery sheet, and the data folders of the relay and of
 //! the shop. She has lent her name and address, and backed up. She has taken her name back, which
 //! waits at the relay since the shop was off. A relay forgets old posts, so the tests turn all
 //! clocks back to the archive's day.
@@ -35,27 +35,19 @@ const WITH_ROWS: &str = "
 
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
-fn a_phone_and_a_relay_of_version_0_1_open_and_a_loan_is_taken_back() {
+fn a_phone_and_a_relay_of_9288f7e3_open_and_a_loan_is_taken_back() {
     let _turn = take_turn();
-    assert_phone_opens(&kept_archive("0.1.0"));
+    assert_phone_opens(&kept_archive("9288f7e3"));
 }
 
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
-fn a_phones_backup_of_version_0_1_is_restored_from_its_relay_and_a_loan_is_taken_back() {
+fn a_phones_backup_is_restored_from_its_relay_and_a_loan_is_taken_back() {
     let _turn = take_turn();
-    let (counter, phone, customer) = start_from(&kept_archive("0.1.0"));
-
-    phone.go(&counter.site.url);
-    visit(&phone, "/first/restore");
-    phone.choose_file(&counter.world.directory().join(SHEET_FILE));
-    phone.follow(BUTTON);
-    phone.follow("main a[data-to*='take']");
-    phone.follow(BUTTON);
-    counter.shop.wait_for_refusal(STREET, &customer, "revoked");
+    assert_backup_is_restored(&kept_archive("9288f7e3"));
 }
 
-/// With `ALLOD_KEEP_PHONE=FILE`, this also keeps the archive of a release.
+/// With `ALLOD_KEEP_PHONE=FILE`, this also keeps the archive of a new format.
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
 fn the_archive_of_this_version_is_made_and_opens() {
@@ -70,8 +62,8 @@ fn the_archive_of_this_version_is_made_and_opens() {
     assert_phone_opens(&archive);
 }
 
-fn kept_archive(version: &str) -> PathBuf {
-    root().join(format!("tests/homes/{version}-phone.zip"))
+fn kept_archive(commit: &str) -> PathBuf {
+    root().join(format!("tests/homes/{commit}-phone.zip"))
 }
 
 /// The relay's port is fixed, so all tests on one machine take turns. A turn ends when this is
@@ -96,6 +88,18 @@ fn assert_phone_opens(archive: &Path) {
     phone.follow(&type_city(&phone, "Nantes"));
     counter.shop.wait_for_value(CITY, &customer, "Nantes");
     take_back(&phone);
+    counter.shop.wait_for_refusal(STREET, &customer, "revoked");
+}
+
+fn assert_backup_is_restored(archive: &Path) {
+    let (counter, phone, customer) = start_from(archive);
+
+    phone.go(&counter.site.url);
+    visit(&phone, "/first/restore");
+    phone.choose_file(&counter.world.directory().join(SHEET_FILE));
+    phone.follow(BUTTON);
+    phone.follow("main a[data-to*='take']");
+    phone.follow(BUTTON);
     counter.shop.wait_for_refusal(STREET, &customer, "revoked");
 }
 

@@ -1,0 +1,103 @@
+//! The data folders of each archive open whole, and their nodes go on where they stopped.
+
+use std::fs;
+
+use allod_crypto::sha256;
+use allod_harness::{Node, control::request, until};
+use data_encoding::HEXLOWER;
+use serde_json::json;
+
+use super::archive::{Archive, SIZE, assert_is_taken_back};
+use crate::agents::{Assistant, CITY, NEW};
+
+const STREET: &str = "contact/me/street";
+
+for_archives!(all_opens_and_changes_and_revocations_reach_the_shop);
+for_archives!(an_assistant_reads_on_after_her_passphrase: sled_5cbe43c3, sled_085e5124, sled_9288f7e3);
+
+fn all_opens_and_changes_and_revocations_reach_the_shop(name: &str) {
+    let archive = Archive::open(name);
+    let homes = archive.expected["homes"].as_object().unwrap();
+    for home in homes.keys() {
+        archive.assert_opens_whole(&mut archive.node(home));
+    }
+
+    // Alice is off, so only the relay has this revocation.
+    let _relay = archive.start_relay(&archive.node("relay"));
+    let shop = archive.node("shop").started();
+    shop.wait_for_refusal("contact/me/phone", "alice", "revoked");
+
+    // These two had not left her data folder.
+    let alice = archive.node("alice").started();
+    shop.wait_for_refusal("note/door/text", "alice", "revoked");
+    shop.wait_for_value(SIZE, "alice", "40");
+
+    assert_bills_have_their_files(&archive, &alice);
+    assert_the_lent_address_follows(&archive, &alice, &shop);
+    if homes.contains_key("ben") {
+        let ben = archive.node("ben").started();
+        ben.run("take-back shop --yes");
+        shop.wait_for_refusal("contact/me/name", "ben", "revoked");
+    }
+
+    // Nobody confirms removals for this system.
+    shop.run("admin system remove crm --yes");
+    assert_is_taken_back(&alice, &shop, SIZE);
+    wait_for_mirror(&archive, "Perrache", "0");
+}
+
+fn assert_bills_have_their_files(archive: &Archive, alice: &Node) {
+    let bills = &archive.expected["homes"]["alice"]["bill list"]["items"];
+    for bill in bills.as_array().unwrap() {
+        let Some(hash) = bill["original"].as_str() else {
+            continue;
+        };
+        let id = bill["document"].as_str().unwrap();
+        let file = archive.file(hash);
+        alice.run(&format!("bill save {id} --to {}", file.display()));
+        let saved = fs::read(file).unwrap();
+        assert_eq!(HEXLOWER.encode(&sha256(&[&saved])), hash);
+    }
+}
+
+/// The shop gets the changes of the address that she lent, and of no other.
+fn assert_the_lent_address_follows(archive: &Archive, alice: &Node, shop: &Node) {
+    let mut lent = "contact/me";
+    if let Some(street) = archive.expected.get("lent_street") {
+        lent = "address/office";
+        alice.run(&format!("set {STREET}='1 rue Neuve'"));
+        // Changes arrive in order, so the shop would have her new street before this one.
+        alice.run(&format!("set {SIZE}=42"));
+        shop.wait_for_value(SIZE, "alice", "42");
+        assert_eq!(&shop.read_lent(STREET, "alice").unwrap(), street);
+    }
+
+    alice.run(&format!("set {lent}/street='5 quai Perrache'"));
+    shop.wait_for_value(STREET, "alice", "5 quai Perrache");
+    wait_for_mirror(archive, "5 quai Perrache", "1");
+}
+
+/// Waits until so many rows of the mirror have this text, if the shop has a mirror.
+fn wait_for_mirror(archive: &Archive, text: &str, count: &str) {
+    let Some(database) = &archive.database else {
+        return;
+    };
+    // The views would hide every row, since the database has today's clock.
+    let query = format!("SELECT count(*) FROM allod.lent WHERE fields::text LIKE '%{text}%'");
+    until("the mirror follows", 60, || database.sql(&query) == count);
+}
+
+fn an_assistant_reads_on_after_her_passphrase(name: &str) {
+    let archive = Archive::open(name);
+    let mut carol = archive.node("carol");
+    carol.run_with = vec!["--locked".to_owned()];
+    carol.start();
+
+    let body = json!({ "passphrase": archive.read("carol.passphrase") });
+    let unlocked = request(&carol, "POST", "/v1/unlock", &body.to_string());
+    assert_eq!(unlocked.status, 200, "{unlocked:?}");
+
+    let mut max = Assistant::start(&carol, "Max", NEW);
+    assert_eq!(max.read(CITY), "Arles");
+    assert_eq!(max.read("contact/me/phone"), "no_grant");
+}
