@@ -41,6 +41,18 @@ pub enum RelayError {
     TooManyLinks,
 }
 
+impl From<rusqlite::Error> for RelayError {
+    fn from(error: rusqlite::Error) -> Self {
+        // SQLite calls it an I/O error if the disk has no room for the index of its journal.
+        Self::Database(match error.sqlite_extended_error_code() {
+            Some(rusqlite::ffi::SQLITE_IOERR_SHMSIZE) => {
+                std::io::Error::from(std::io::ErrorKind::StorageFull).to_string()
+            }
+            _ => error.to_string(),
+        })
+    }
+}
+
 impl From<Refusal> for RelayError {
     fn from(refusal: Refusal) -> Self {
         Self::Database(match refusal {

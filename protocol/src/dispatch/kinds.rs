@@ -230,6 +230,8 @@ impl Body {
     #[must_use]
     pub fn name(&self) -> String {
         match (find_kind(self.kind()), self) {
+            (None, _) if self.kind() == retired::CHECK_IN => "CheckedIn".to_owned(),
+            (None, _) if self.kind() == retired::PAUSE => "Doubt".to_owned(),
             (None, _) => format!("unknown kind {}", self.kind()),
             (Some(_), Self::Unknown { kind, .. }) => format!("unreadable kind {kind}"),
             (Some(known), _) => known.name.to_owned(),

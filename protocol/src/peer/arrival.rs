@@ -54,7 +54,8 @@ pub(crate) struct Arrival {
     /// The ask that is sent once the peer has acknowledged that we are paired.
     pub(crate) ask: Option<PlannedAsk>,
     pub(crate) by_code: Option<CodeArrival>,
-    /// The six words of a pairing that a choice of an offer began. Nobody compared them.
+    /// The six words of a pairing that a choice of an offer began, or a code of format 2. Nobody
+    /// compared them.
     pub(crate) by_offer: Option<Vec<String>>,
 }
 
@@ -104,11 +105,11 @@ impl Arrival {
 
     /// The words of [`receipt_words`].
     pub(crate) fn words(&self, peer: &Relationship) -> Vec<String> {
+        if let Some(words) = &self.by_offer {
+            return words.clone();
+        }
         let Some(by_code) = &self.by_code else {
-            return self
-                .by_offer
-                .clone()
-                .unwrap_or_else(|| peer.derived_words());
+            return peer.derived_words();
         };
         let (Some(nonce), Some(salt)) = (&by_code.nonce, &by_code.salt) else {
             return Vec::new();

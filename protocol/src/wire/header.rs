@@ -285,6 +285,7 @@ mod tests {
             body_hash: [3; 32],
             body_bytes: 332,
             payload_bytes: 0,
+            long: None,
         }
     }
 
@@ -324,7 +325,7 @@ mod tests {
     fn each_byte_of_a_header_changes_its_hash() {
         let bytes = header().to_bytes();
         for index in 2..Header::BYTES {
-            let mut other = bytes;
+            let mut other = bytes.clone();
             other[index] ^= 1;
             if let Some(other) = Header::from_bytes(&other) {
                 assert_ne!(other.hash(), header().hash(), "byte {index}");

@@ -12,12 +12,6 @@ use crate::operator::RelayError;
 /// The database's name in format 1.
 const FORMER_FILE: &str = "market.sqlite";
 
-impl From<rusqlite::Error> for RelayError {
-    fn from(error: rusqlite::Error) -> Self {
-        Self::Database(error.to_string())
-    }
-}
-
 /// The database of a home that has to be upgraded or renamed, with its steps.
 pub(crate) struct PendingUpgrade {
     file: &'static str,

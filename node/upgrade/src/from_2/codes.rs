@@ -17,7 +17,7 @@ use serde::Deserialize;
 
 use super::{
     layouts::{Clause, DomainClaim, PlannedAsk, RecordPath, Selector},
-    relationships::petname_of,
+    relationships::{is_confirmed, petname_of},
 };
 use crate::{
     fields::{Case, Id, NewRow, OldRow, Opaque, Time, unreadable},
@@ -123,7 +123,7 @@ pub(super) fn item_name(id: Id) -> String {
     format!("code/{}", CodeId::from_bytes(id).to_full_string())
 }
 
-/// Both sides kept the same six words, and derive the same new ones from them.
+/// Both sides kept the same six words. They stay, and stand in for what an opening draws.
 fn convert_arrivals(rows: &mut Rows<'_>, names: &CodeNames) -> StoreResult<()> {
     rows.for_each(b"Q", &mut |rows, key, old| {
         if key.len() > 17 {
@@ -148,7 +148,8 @@ fn convert_arrivals(rows: &mut Rows<'_>, names: &CodeNames) -> StoreResult<()> {
             Some(nonce),
             first_ask,
         )));
-        new.copy(old.rest());
+        // Words in this field would confirm a pending relationship, as after the choice of an offer.
+        new.put(is_confirmed(rows, &key[1..])?.then_some(words));
         rows.put(key, new);
         Ok(())
     })

@@ -117,7 +117,7 @@ fn convert_relationship(rows: &mut Rows<'_>, _: &[u8], old: &OldRow) -> StoreRes
     let is_public_only: bool = old.read()?;
     let former_forward_key = old.pass::<Option<Opaque>>()?;
     let (live_seed, live_seed_bytes) = old.span::<Option<Opaque>>()?;
-    let their_live: Option<[u8; 32]> = old.read()?;
+    let mut their_live: Option<[u8; 32]> = old.read()?;
     let mut their_counter: Vec<MailboxAddress<'_>> = old.read()?;
     let routes = old.pass::<(
         Vec<MailboxAddress<'_>>,
@@ -128,8 +128,13 @@ fn convert_relationship(rows: &mut Rows<'_>, _: &[u8], old: &OldRow) -> StoreRes
     let legacy_relays: Vec<RelayAccess<'_>> = old.read()?;
     old.finish()?;
 
-    // A paused peer's keys were taken already, and only the pause held values back from it.
-    if doubts.paused_until.is_some() && frozen.is_none() {
+    // A restored peer's keys were taken at once, and only a pause held values back from it. Once that
+    // is over, the peer is believed, and names its new live key.
+    let is_paused = doubts.paused_until.is_some_and(|until| rows.now < until);
+    if doubts.paused_until.is_some() && !is_paused {
+        their_live = None;
+    }
+    if is_paused && frozen.is_none() {
         let is_restored = state == RESTORED;
         frozen = Some(if is_restored {
             CONTESTED_WHILE_RESTORED
@@ -138,7 +143,7 @@ fn convert_relationship(rows: &mut Rows<'_>, _: &[u8], old: &OldRow) -> StoreRes
         });
         state = if state == CLOSED { CLOSED } else { FROZEN };
     }
-    if (doubts.paused_until.is_some() || doubts.waiting_offer.is_some()) && state != CLOSED {
+    if (is_paused || doubts.waiting_offer.is_some()) && state != CLOSED {
         let peer = session.petname.to_owned();
         rows.losses.push(Loss::Restore { peer });
     }
@@ -292,4 +297,13 @@ pub(super) fn petname_of(rows: &Rows<'_>, id: &[u8]) -> StoreResult<Option<Strin
     let mut fields = row.fields();
     fields.pass::<(Id, Case, Case, Option<Case>)>()?;
     fields.read().map(Some)
+}
+
+/// Whether both sides have confirmed the relationship with this id.
+pub(super) fn is_confirmed(rows: &Rows<'_>, id: &[u8]) -> StoreResult<bool> {
+    let Some(row) = rows.get(&[b"P", id].concat())? else {
+        return Ok(false);
+    };
+    let (_id, _side, state): (Id, Case, Case) = row.fields().read()?;
+    Ok(state != PENDING)
 }

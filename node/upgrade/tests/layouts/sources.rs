@@ -142,9 +142,7 @@ impl Sources {
         let package = manifest
             .lines()
             .find_map(|line| line.strip_prefix("name = "));
-        if let Some(package) = package.map(|name| name.trim_matches('"'))
-            && package != "allod-upgrade"
-        {
+        if let Some(package) = package.map(|name| name.trim_matches('"')) {
             self.read_modules(&folder.join("src"), &package.replace('-', "_"));
         }
 
@@ -165,6 +163,11 @@ impl Sources {
                 "lib" | "mod" => module.to_owned(),
                 name => format!("{module}::{name}"),
             };
+
+            // The steps hold earlier layouts.
+            if path.starts_with("allod_upgrade::from_") || path == "allod_upgrade::tests" {
+                continue;
+            }
 
             match file.extension().and_then(|extension| extension.to_str()) {
                 Some("rs") => {

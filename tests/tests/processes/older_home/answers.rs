@@ -66,6 +66,28 @@ const RENAMED: &[(&str, &str)] = &[
     ("vendor", "company"),
 ];
 
+/// The differences that are right, each after the start of the archives that show it.
+const EXPLAINED: &[(&str, &str)] = &[
+    // A loan and its uses now name the address that is lent.
+    ("085e5124", "has become \"address/office/"),
+    // Those programs did not count an accepted invoice.
+    ("085e5124", "data gift list: items: records: 0 has become 1"),
+    ("5cbe43c3", "data gift list: items: records: 0 has become 1"),
+    // These are derived from the bills, by rules that have changed.
+    ("5cbe43c3", "bill list: items: due_withheld"),
+    ("5cbe43c3", "bill list: items: warnings"),
+    // The pause after Dana's restore still runs, so the shop is told to have her restore again.
+    (
+        "085e5124-postgres",
+        "state: \"paired\" has become \"frozen\"",
+    ),
+    ("085e5124-postgres", "peer list: items: doubts:"),
+    (
+        "085e5124-postgres",
+        "admin review: customers: back: 3 has become 2",
+    ),
+];
+
 /// The commands whose lists may have become longer. A node logs by itself, and the earliest
 /// programs did not count an invoice that a company gave as a bill.
 const MAY_GROW: &[&str] = &["bill list", "log"];
@@ -84,15 +106,20 @@ pub fn assert_same_as_in_folder(archive: &Archive, node: &Node) {
     } else {
         &[]
     };
-    assert_same(node, &archive.expected["homes"][&node.name], left_out);
+    assert_same(
+        archive,
+        node,
+        &archive.expected["homes"][&node.name],
+        left_out,
+    );
 }
 
 /// The same for a node that was restored from a backup.
-pub fn assert_same_as_in_backup(node: &Node, earlier: &Value) {
-    assert_same(node, earlier, CHANGED_BY_A_RESTORE);
+pub fn assert_same_as_in_backup(archive: &Archive, node: &Node, earlier: &Value) {
+    assert_same(archive, node, earlier, CHANGED_BY_A_RESTORE);
 }
 
-fn assert_same(node: &Node, earlier: &Value, left_out: &[&str]) {
+fn assert_same(archive: &Archive, node: &Node, earlier: &Value, left_out: &[&str]) {
     // The order counts, since reading a lent value is a use.
     let mut differences = Vec::new();
     for (line, before) in earlier.as_object().unwrap() {
@@ -104,6 +131,10 @@ fn assert_same(node: &Node, earlier: &Value, left_out: &[&str]) {
             .unwrap_or_else(|refused| json!({ "error": { "code": refused.code } }));
         differences.extend(Comparison { line }.differences(before, &now, line));
     }
+    differences.retain(|difference| {
+        let mut explained = EXPLAINED.iter();
+        !explained.any(|(start, text)| archive.name.starts_with(start) && difference.contains(text))
+    });
 
     assert!(
         differences.is_empty(),

@@ -30,7 +30,11 @@ fn her_backup_is_restored_from_the_relay(name: &str) {
     drop(relay);
 
     alice.start();
-    assert_same_as_in_backup(&alice, &archive.expected["backups_at_relay"]["alice"]);
+    assert_same_as_in_backup(
+        &archive,
+        &alice,
+        &archive.expected["backups_at_relay"]["alice"],
+    );
     let shop = archive.node("shop").started();
     assert_goes_on(&archive, "alice", &alice, &shop);
 }
@@ -40,7 +44,7 @@ fn restore_from_file(archive: &Archive, lost: &str) {
     let file = archive.file(&format!("{lost}.backup"));
     archive.restore(&restored, file.to_str().unwrap());
     restored.start();
-    assert_same_as_in_backup(&restored, &archive.expected["backups"][lost]);
+    assert_same_as_in_backup(archive, &restored, &archive.expected["backups"][lost]);
 
     if lost == "alice" {
         assert_goes_on(archive, lost, &restored, &archive.node("shop").started());

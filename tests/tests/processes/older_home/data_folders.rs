@@ -101,3 +101,49 @@ fn an_assistant_reads_on_after_her_passphrase(name: &str) {
     assert_eq!(max.read(CITY), "Arles");
     assert_eq!(max.read("contact/me/phone"), "no_grant");
 }
+
+#[test]
+fn what_cannot_come_over_is_named_once_in_today_and_in_doctor() {
+    let archive = Archive::open("085e5124-postgres");
+    let shop = archive.node("shop").started();
+    let expected = ["upgrade-signs", "upgrade-domain-file", "upgrade-restore"];
+
+    let notes = shop.run("today")["upgrade_notes"].clone();
+    let notes = notes.as_array().unwrap();
+    assert_eq!(
+        Vec::from_iter(notes.iter().map(|note| &note["id"])),
+        expected
+    );
+    assert_eq!(notes[2]["peer"], "dana");
+
+    let report = request(&shop, "GET", "/v1/doctor", "").json();
+    let checks = report["checks"].as_array().unwrap().iter();
+    let named = checks.filter(|check| check["name"] == "upgrade");
+    assert_eq!(Vec::from_iter(named.map(|check| &check["id"])), expected);
+}
+
+/// Three years on, Dana's pause is long over.
+#[test]
+fn a_peer_whose_pause_has_run_out_is_believed() {
+    let archive = Archive::open("085e5124-postgres");
+    let mut shop = archive.node("shop");
+    shop.environment.clear();
+    shop.start();
+    assert_eq!(shop.run("peer show dana")["state"], "paired");
+}
+
+/// Their mailboxes move, since that program's backups held the secrets of those.
+#[test]
+fn two_of_5cbe43c3_who_meet_only_at_a_relay_find_each_other_again() {
+    let archive = Archive::open("5cbe43c3-sled");
+    let _relay = archive.start_relay(&archive.node("relay"));
+    let [shop, alice] = ["shop", "alice"].map(|name| {
+        let mut node = archive.node(name);
+        node.listen = vec!["/ip4/127.0.0.1/tcp/0".to_owned()];
+        node.started()
+    });
+
+    shop.wait_for_value(SIZE, "alice", "40");
+    shop.run("admin system remove crm --yes");
+    assert_is_taken_back(&alice, &shop, SIZE);
+}
