@@ -36,7 +36,7 @@ const CI: &[&str] = &[
     "test(a_node_killed_at_any_moment_has_whatever_it_acknowledged)",
     "test(after_a_power_cut_a_node_has_whatever_it_acknowledged)",
     "test(/^older_home::(data_folders|other_formats|plain)::/)",
-    "test(every_kept_archive_is_listed) | test(a_phone_and_a_relay_of_9288f7e3_open)",
+    "test(every_kept_archive_is_listed) | test(a_phone_and_a_relay_of_085e5124_open)",
     // One main end-to-end test for each of these: the browser, the phone, routers, mail, and
     // PostgreSQL as a mirror and as a store.
     "test(browser::the_main_job_with_a_link_that_the_browser_opens)",

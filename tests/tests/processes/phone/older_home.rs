@@ -35,6 +35,13 @@ const WITH_ROWS: &str = "
 
 #[test]
 #[ignore = "it needs the app: cargo xtask full phone"]
+fn a_phone_and_a_relay_of_085e5124_open_and_a_loan_is_taken_back() {
+    let _turn = take_turn();
+    assert_phone_opens(&kept_archive("085e5124"));
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
 fn a_phone_and_a_relay_of_9288f7e3_open_and_a_loan_is_taken_back() {
     let _turn = take_turn();
     assert_phone_opens(&kept_archive("9288f7e3"));
@@ -44,7 +51,9 @@ fn a_phone_and_a_relay_of_9288f7e3_open_and_a_loan_is_taken_back() {
 #[ignore = "it needs the app: cargo xtask full phone"]
 fn a_phones_backup_is_restored_from_its_relay_and_a_loan_is_taken_back() {
     let _turn = take_turn();
-    assert_backup_is_restored(&kept_archive("9288f7e3"));
+    for commit in ["085e5124", "9288f7e3"] {
+        assert_backup_is_restored(&kept_archive(commit));
+    }
 }
 
 /// With `ALLOD_KEEP_PHONE=FILE`, this also keeps the archive of a new format.
