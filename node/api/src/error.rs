@@ -22,6 +22,7 @@ states! {
         ConnectedAlready = "connected-already",
         ImportCutShort = "node-import-cut-short",
         InvitationNewer = "invitation-newer",
+        CodeOlder = "code-older",
         LetterUnconfirmed = "letter-unconfirmed",
         NoCheckout = "node-checkout-none",
         NoDomain = "domain-none",

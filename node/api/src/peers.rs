@@ -357,7 +357,8 @@ json_structs! {
     pub struct DoubtJson from doubt: DoubtView {
         /// Ours about the peer: `doubt-paused`, `doubt-backup-waits`, `doubt-claim-home-runs`,
         /// `doubt-claim-twice`, `doubt-claim-declined`, `doubt-claim-approved`, `doubt-rival`,
-        /// `doubt-contested`, `doubt-loans-ended`. The peer's about us begin with `doubt-we-`.
+        /// `doubt-contested`, `doubt-loans-ended`, `doubt-restore-waits`. The peer's about us begin
+        /// with `doubt-we-`.
         id: String,
         /// The end of the pause, the date of the backup, or when the second computer was seen.
         at: Option<String> = doubt.at.map(time_text::rfc3339),
@@ -371,6 +372,8 @@ impl DoubtJson {
     pub const PAUSED: &str = "doubt-paused";
     /// A restore of the peer is believed only by a yes or through its domain.
     pub const BACKUP_WAITS: &str = "doubt-backup-waits";
+    /// A restore of the peer from before our upgrade is believed only by a yes. It has no words.
+    pub const RESTORE_WAITS: &str = "doubt-restore-waits";
     /// Somebody has restored a backup of the peer, whose own node still runs.
     pub const HOME_RUNS: &str = "doubt-claim-home-runs";
     /// Several nodes have restored a backup of the peer.
@@ -396,6 +399,7 @@ impl DoubtJson {
         let claims = [
             Self::PAUSED,
             Self::BACKUP_WAITS,
+            Self::RESTORE_WAITS,
             Self::HOME_RUNS,
             Self::TWICE,
             Self::DECLINED,

@@ -25,7 +25,7 @@ operations! {
         ids: Vec<String>,
     ) -> DoneJson, is_for_computers = true;
 
-    /// What an upgrade in the last 30 days could not bring over.
+    /// What an upgrade in the last 30 days could not bring over, and the peers that must update.
     GET "/v1/today/upgrade-notes" ListUpgradeNotes -> Items<UpgradeNoteJson>;
 }
 

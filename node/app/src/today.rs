@@ -5,7 +5,7 @@ use allod_api::{
     Day, DoneJson, HiddenItemJson, HideItem, Items, ListHiddenItems, ListUpgradeNotes,
     NotifiedItemsJson, SetNotifiedItems, ShowNotifiedItems, UpgradeNoteJson,
 };
-use allod_protocol::model::codec::Coded;
+use allod_protocol::{model::codec::Coded, operations::upgraded::ListOlderPeers};
 use allod_upgrade::report::{ListLosses, Loss};
 use serde::{Deserialize, Serialize};
 
@@ -75,8 +75,7 @@ pub fn routes() -> Routes {
 
 /// Handles `GET /v1/today/upgrade-notes`.
 async fn list_upgrade_notes(api: Api, _: ListUpgradeNotes) -> Reply<Items<UpgradeNoteJson>> {
-    let note = |loss: &Loss| {
-        let (id, peer) = loss.message();
+    let note = |(id, peer): (&'static str, Option<&str>)| {
         let (detail, _) = allod_messages::english(msg!(id, peer = peer.unwrap_or_default()));
         UpgradeNoteJson {
             id: id.to_owned(),
@@ -84,7 +83,18 @@ async fn list_upgrade_notes(api: Api, _: ListUpgradeNotes) -> Reply<Items<Upgrad
             peer: peer.map(str::to_owned),
         }
     };
-    Ok(api.output(ListLosses).await?.iter().map(note).collect())
+    let losses = api.output(ListLosses).await?;
+    let older_peers = api.output(ListOlderPeers).await?;
+
+    let older = older_peers
+        .iter()
+        .map(|peer| ("upgrade-older-peer", Some(peer.as_str())));
+    Ok(losses
+        .iter()
+        .map(Loss::message)
+        .chain(older)
+        .map(note)
+        .collect())
 }
 
 fn parse_item_id(parameter: &'static str, id: &str) -> Reply<u64> {

@@ -2,6 +2,8 @@
 
 doubt-paused = A device says it is { $peer }, restored from a backup. Unless the old device objects, it takes over on { $at }. Its six words: { $words }
     .try = wait, or ask { $peer } whether it did this, then: allod peer resume { $peer } --backup
+doubt-restore-waits = A device says it is { $peer }, restored from a backup just before your update. Only your yes lets it in.
+    .try = ask { $peer } whether it did this, then: allod peer resume { $peer } --backup
 doubt-backup-waits = A computer says it is { $peer }, restored from a backup of { $at }. Only your yes or a verified website lets it in. Its six words: { $words }
     .try = ask { $peer } whether it did this, then: allod peer resume { $peer } --backup
 doubt-claim-home-runs = On { $at }, someone restored a backup of { $peer }, whose old device still runs. The restored copy gets nothing.

@@ -2,6 +2,8 @@
 
 doubt-paused = Un appareil dit être { $peer }, restauré depuis une sauvegarde. Sauf objection de l’ancien appareil, il le remplacera le { $at }. Ses six mots : { $words }
     .try = attendez, ou posez la question à { $peer }, puis : allod peer resume { $peer } --backup
+doubt-restore-waits = Un appareil dit être { $peer }, restauré d’une sauvegarde juste avant votre mise à jour. Seul votre accord le fait accepter.
+    .try = demandez confirmation à { $peer }, puis : allod peer resume { $peer } --backup
 doubt-backup-waits = Un ordinateur dit être { $peer }, restauré depuis une sauvegarde du { $at }. Il lui faut votre accord ou celui du site vérifié. Ses six mots : { $words }
     .try = posez la question à { $peer }, puis : allod peer resume { $peer } --backup
 doubt-claim-home-runs = Le { $at }, quelqu’un a restauré une sauvegarde de { $peer }, dont l’ancien appareil fonctionne toujours. La copie restaurée ne reçoit rien.

@@ -400,7 +400,9 @@ async fn accept(context: &PageContext, typed: &str, aim: Aim<'_>, relays: &[&str
                 bdi(&context.error_text(&error)),
             ));
         }
-        (Some(ErrorId::InvitationNewer | ErrorId::NotADevice), _) if is_new => {
+        (Some(ErrorId::InvitationNewer | ErrorId::CodeOlder | ErrorId::NotADevice), _)
+            if is_new =>
+        {
             context.error_text(&error)
         }
         (Some(ErrorId::NotConnected), _) => context.error_text(&error),

@@ -39,6 +39,7 @@ pub fn describe_doubt(peer: &PeerJson, doubt: &DoubtJson) -> Html {
     let id = match doubt.id.as_str() {
         DoubtJson::PAUSED => "page-doubt-paused",
         DoubtJson::BACKUP_WAITS => "page-doubt-backup-waits",
+        DoubtJson::RESTORE_WAITS => DoubtJson::RESTORE_WAITS,
         DoubtJson::HOME_RUNS => "page-doubt-home-runs",
         DoubtJson::TWICE => "page-doubt-twice",
         DoubtJson::DECLINED => "page-doubt-declined",

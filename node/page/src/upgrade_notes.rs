@@ -11,8 +11,8 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
         let link = match (id.as_str(), &peer) {
             ("upgrade-signs", _) => "/code".to_owned(),
             ("upgrade-domain-file", _) => "/settings/check".to_owned(),
-            ("upgrade-restore" | "upgrade-address", Some(peer)) => company_path(peer),
-            _ => "/connect".to_owned(),
+            ("upgrade-check-in", _) | (_, None) => "/connect".to_owned(),
+            (_, Some(peer)) => company_path(peer),
         };
         let peer = peer.unwrap_or_default();
         NewsItem::new(Rank::Waits, "upgrade-notes", link, msg!(&id, peer = &peer))

@@ -33,9 +33,9 @@ pub enum Loss {
         /// The company.
         peer: String,
     },
-    /// A peer's restore had not been believed yet.
-    Restore {
-        /// Who restored.
+    /// A loan has delivered another address before the one that its history now names.
+    EarlierAddress {
+        /// The company.
         peer: String,
     },
     /// The address that she chose for a peer is not the one that every new loan would start from.
@@ -55,7 +55,7 @@ impl Loss {
             Self::Invitation => ("upgrade-invitation", None),
             Self::Scan => ("upgrade-scan", None),
             Self::CheckIn { peer } => ("upgrade-check-in", Some(peer)),
-            Self::Restore { peer } => ("upgrade-restore", Some(peer)),
+            Self::EarlierAddress { peer } => ("upgrade-earlier-address", Some(peer)),
             Self::Address { peer } => ("upgrade-address", Some(peer)),
         }
     }

@@ -21,6 +21,9 @@ use crate::{
 /// How many rows are in memory at once while a table is read.
 const PAGE_ROWS: usize = 1_000;
 
+/// What is called with each key and its row.
+type Visitor<'v, 'a, Row> = &'v mut dyn FnMut(&mut Rows<'a>, &[u8], &Row) -> StoreResult<()>;
+
 /// The rows of a home, and what a step makes of them.
 pub(crate) struct Rows<'a> {
     view: &'a dyn View,
@@ -101,7 +104,7 @@ impl<'a> Rows<'a> {
     pub(crate) fn for_each_raw(
         &mut self,
         prefix: &[u8],
-        visit: &mut dyn FnMut(&mut Self, &[u8], &[u8]) -> StoreResult<()>,
+        visit: Visitor<'_, 'a, [u8]>,
     ) -> StoreResult<()> {
         let stored_prefix = self.stored_key(prefix);
         let mut after = None;
@@ -123,7 +126,7 @@ impl<'a> Rows<'a> {
     pub(crate) fn for_each(
         &mut self,
         prefix: &[u8],
-        visit: &mut dyn FnMut(&mut Self, &[u8], &OldRow) -> StoreResult<()>,
+        visit: Visitor<'_, 'a, OldRow>,
     ) -> StoreResult<()> {
         self.for_each_raw(prefix, &mut |rows, key, stored| {
             let old = rows.open(key, stored)?;

@@ -628,6 +628,8 @@ refusals! {
     InvitationDamaged { } = "invitation-damaged", Invalid;
     /// Made by a newer program.
     InvitationNewer { version: Number } = "invitation-newer", Invalid;
+    /// A counter code of format 2.
+    CodeOlder { } = "code-older", Invalid;
     /// The invitation's time is over.
     InvitationExpired { seconds: Number } = "invitation-expired", Expired;
     /// The invitation was used, by us or by someone else.

@@ -20,6 +20,7 @@ pub(crate) mod first_entry;
 pub(crate) mod former_keys;
 pub(crate) mod giving;
 mod statement;
+pub(crate) mod unconfirmed;
 
 use allod_crypto::{ChainValue, RelationshipSecret, SigningIdentity};
 use statement::load_peer_statement;

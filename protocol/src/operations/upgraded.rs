@@ -7,6 +7,7 @@ use crate::{
     peer::{
         case::Case,
         chosen_labels::ChosenLabels,
+        concern,
         petname::{self, looks_like_customer_number},
         relationship::Relationship,
         subject,
@@ -19,7 +20,8 @@ use crate::{
         job::{Job, ResealStage},
         store::StoreResult,
         table::{Key, Table},
-        tx::Tx,
+        task::Task,
+        tx::{StepResult, Tx},
     },
 };
 
@@ -81,4 +83,25 @@ fn rename_if_like_a_number(tx: &mut Tx<'_>, peer: &mut Relationship) -> StoreRes
         peer.set_petname(tx, &name);
     }
     Ok(())
+}
+
+/// Lists the petnames of a person's peers that still run a program of format 2. A company has too
+/// many to search, and finds this among each customer's concerns.
+#[derive(Debug)]
+pub struct ListOlderPeers;
+
+impl Task for ListOlderPeers {
+    type Output = Vec<String>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<String>> {
+        let mut older = Vec::new();
+        if !subject::is_company(tx)? {
+            for peer in Relationship::load_all(tx)? {
+                if concern::reads_only_long_headers(tx, &peer)? {
+                    older.push(peer.petname);
+                }
+            }
+        }
+        Ok(older)
+    }
 }

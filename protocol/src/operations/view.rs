@@ -93,6 +93,7 @@ const LINES: LogMessages = &[
     ("log-gift-refused", &["selectors"]),
     ("log-gift-ended", &["selectors"]),
     ("doubt-contested", &["peer"]),
+    ("doubt-restore-waits", &["peer"]),
     ("doubt-backup-waits", &["peer", "at", "words"]),
     ("doubt-rival", &["peer", "at"]),
     ("doubt-claim-home-runs", &["peer", "at"]),
@@ -458,6 +459,7 @@ fn doubt_views(tx: &Tx<'_>, peer: &Relationship, given: &[Grant]) -> StoreResult
         PeerState::Closed if !peer.doubts.has_claim(tx.wall()) => return Ok(Vec::new()),
         PeerState::Frozen if peer.frozen == Some(Freeze::Replaced) => Some("doubt-we-are-replaced"),
         PeerState::Frozen if peer.frozen == Some(Freeze::WeAreOlder) => Some("doubt-we-are-older"),
+        _ if super::restore::unconfirmed::is_waiting(tx, peer)? => Some("doubt-restore-waits"),
         _ if peer.is_contested() => Some("doubt-contested"),
         _ => None,
     };

@@ -1,8 +1,8 @@
 //! Carries on a relationship that was paired before there were live keys.
 //!
 //! Its upgrade draws a live seed, which moves our mailboxes. The peer knows only the former ones
-//! until it has our next profile, and we learn its live key from its own. Only an upgrade writes
-//! these two rows.
+//! until it has our next profile, and we learn its live key from its own. Only upgraded homes
+//! have these two rows.
 
 use serde::{Deserialize, Serialize};
 
@@ -21,6 +21,12 @@ use crate::{
 struct FormerMailboxes(Vec<RelayAccess>);
 
 impl Coded for FormerMailboxes {}
+
+/// Tells a peer whose live key we don't have yet from one whose key we have stopped believing.
+#[derive(Serialize, Deserialize)]
+struct AwaitedLiveKey;
+
+impl Coded for AwaitedLiveKey {}
 
 impl Relationship {
     pub(crate) fn has_former_mailboxes(&self, tx: &Tx<'_>) -> StoreResult<bool> {
@@ -47,10 +53,15 @@ impl Relationship {
         Ok(())
     }
 
-    /// Whether the peer has never named a live key, so that its first is to be believed. An empty row
-    /// tells that from a key that we have stopped believing.
+    /// Whether the next live key that the peer names is to be believed.
     pub(crate) fn awaits_live_key(&self, tx: &Tx<'_>) -> StoreResult<bool> {
         Ok(self.their_live.is_none() && tx.has(&Key::awaited_live_key(self.id))?)
+    }
+
+    /// Forgets the peer's live key, and believes the next one. The caller saves the row.
+    pub(crate) fn await_live_key(&mut self, tx: &mut Tx<'_>) {
+        self.set_their_live(tx, None);
+        tx.put(&Key::awaited_live_key(self.id), &AwaitedLiveKey);
     }
 
     /// Believes the live key in a profile, if it is the peer's first. The caller saves the row.

@@ -98,7 +98,7 @@ pub(crate) fn list_for(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Vec<Conc
 
 /// Whether the peer's program refuses the entries that this one writes: it has not taken our newest
 /// although we have met since, and only ours has a short header.
-fn reads_only_long_headers(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+pub(crate) fn reads_only_long_headers(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     let own = log::load_own(tx, peer)?;
     if peer.state != PeerState::Paired || !own.has_unacknowledged() {
         return Ok(false);

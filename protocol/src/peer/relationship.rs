@@ -694,6 +694,7 @@ impl Relationship {
             self.state = PeerState::Frozen;
         }
         self.frozen = Some(reason);
+        tx.delete(&Key::unconfirmed_restore(self.id));
         self.save(tx);
     }
 

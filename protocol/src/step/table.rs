@@ -156,7 +156,7 @@ tables! {
     /// The payloads of these entries.
     BacklogPayloads = b'2', Padded;
     /// Warnings about a peer that do not end the relationship, what it has used of its budgets (0),
-    /// the sweeps of both sides (2), and what is left from before live keys (3, 4).
+    /// the sweeps of both sides (2), and what an upgrade from format 2 leaves (3 to 5).
     Concerns = b'f', Unpadded;
     /// The session keys that a peer's restore replaced.
     FormerKeys = b'j', Unpadded;
@@ -617,6 +617,7 @@ keys! {
     sweeps(id: RelationshipId) = Concerns[id.as_bytes(), &[2]];
     former_mailboxes(id: RelationshipId) = Concerns[id.as_bytes(), &[3]];
     awaited_live_key(id: RelationshipId) = Concerns[id.as_bytes(), &[4]];
+    unconfirmed_restore(id: RelationshipId) = Concerns[id.as_bytes(), &[5]];
     recalls(id: RelationshipId) = Recalls[id.as_bytes()];
     lost_mailbox(id: RelationshipId) = LostMailboxes[id.as_bytes()];
     number_to_link(id: RelationshipId) = NumbersToLink[id.as_bytes()];

@@ -163,12 +163,13 @@ async fn load_news(
     reader: &NewsContext,
     customers: &CustomerNewsJson,
 ) -> Result<Vec<NewsItem>, ClientError> {
-    let sources: [Vec<NewsItem>; 6] = futures::try_join!(
+    let sources: [Vec<NewsItem>; 7] = futures::try_join!(
         news::items(reader, customers),
         collected_folders::news(reader),
         restore_review::news(reader),
         limits::news(reader),
         daily_backups::news(reader),
+        crate::upgrade_notes::news(reader),
         threads::news(reader)
     )?
     .into();

@@ -71,7 +71,9 @@ async fn explain(context: &PageContext, typed: &str, error: &ErrorBody) -> PageR
         return relays_question(context, typed, Aim::Company, &named).await;
     }
 
-    let why = if parse_scanned(typed).is_err() && error.id != ErrorId::InvitationNewer {
+    let is_of_other_version =
+        error.id == ErrorId::InvitationNewer || error.id == ErrorId::CodeOlder;
+    let why = if parse_scanned(typed).is_err() && !is_of_other_version {
         say_text("page-connect-not-a-code")
     } else {
         context.error_text(error)

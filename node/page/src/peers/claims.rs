@@ -59,6 +59,9 @@ async fn claim_sheet(context: PageContext, name: String) -> PageResult {
 /// Renders the claim's words to compare, or the field for them if the claim is contested. Words that
 /// are only shown never count as typed, since the claim may be contested before she answers.
 fn render_words_part(claim: &DoubtJson, name: &str) -> Html {
+    if claim.id == DoubtJson::RESTORE_WAITS {
+        return Html::default();
+    }
     if claim.words.is_empty() {
         return html! {
             (paragraph(say_about("page-claim-ask-words", name)))

@@ -86,12 +86,17 @@ impl Database {
         Ok(self.session().execute("COMMIT")?)
     }
 
-    /// Returns the shards once none has a writer that is alive. One that was killed is waited out.
+    /// Returns the shards once none has a writer that is alive. One that was killed is waited out,
+    /// and then a standby gets the time to show itself.
     fn wait_until_idle(&self) -> Result<Vec<ShardRow>, DatabaseError> {
         let timing = LeaseTiming::default();
         let began = Instant::now();
         let shards = self.load_shards()?;
-        while shards.iter().any(|row| row.writer.is_some()) && began.elapsed() < timing.takeover {
+        let mut wait = timing.heartbeat * 2;
+        if shards.iter().any(|row| row.writer.is_some()) {
+            wait += timing.takeover;
+        }
+        while began.elapsed() < wait {
             thread::sleep(timing.heartbeat / 2);
             if self.load_shards()? != shards {
                 return Err(DatabaseError::Older);

@@ -92,6 +92,7 @@ fn convert_peer(rows: &mut Rows<'_>, peer: &[u8], choice: &Choice<'_>) -> StoreR
 
     // Whether each loan of an address names the chosen one.
     let mut matches = Vec::new();
+    let mut has_delivered_another = false;
     for table in *b"GH" {
         rows.for_each(&[&[table], peer].concat(), &mut |rows, key, old| {
             let mut fields = old.fields();
@@ -103,13 +104,16 @@ fn convert_peer(rows: &mut Rows<'_>, peer: &[u8], choice: &Choice<'_>) -> StoreR
 
             // A suspended loan would have gone on with the chosen address.
             let is_over = table == b'H' && !rows.has_any(&[b"s", &key[1..]].concat())?;
-            let past = delivered.iter().find(|(id, _)| is_over && *id == grant.id);
+            let past = delivered.iter().find(|(id, _)| *id == grant.id);
+            let past = past.map_or([].as_slice(), |(_, records)| records);
             let once = lent_once.iter().find(|(id, _)| *id == grant.id);
             let address = past
-                .and_then(|(_, records)| records.last())
+                .last()
+                .filter(|_| is_over)
                 .or(once.map(|(_, record)| record))
                 .unwrap_or(chosen);
             matches.push(address == chosen);
+            has_delivered_another |= past.iter().any(|record| record != address);
 
             if *address != HOME {
                 let mut new = NewRow::new();
@@ -122,10 +126,16 @@ fn convert_peer(rows: &mut Rows<'_>, peer: &[u8], choice: &Choice<'_>) -> StoreR
         })?;
     }
 
+    let Some(peer) = petname_of(rows, peer)? else {
+        return Ok(());
+    };
+    if has_delivered_another {
+        let peer = peer.clone();
+        rows.losses.push(Loss::EarlierAddress { peer });
+    }
     // A new loan starts from the address of an earlier one, or else from her home.
     if *chosen != HOME && (matches.is_empty() || matches.contains(&false)) {
-        let peer = petname_of(rows, peer)?;
-        rows.losses.extend(peer.map(|peer| Loss::Address { peer }));
+        rows.losses.push(Loss::Address { peer });
     }
     Ok(())
 }

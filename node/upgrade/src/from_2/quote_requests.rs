@@ -14,6 +14,8 @@ use crate::{
 };
 
 type Decimal = (i128, u8);
+/// An answer, its least and greatest value, and its only one.
+type Criterion<'a> = (&'a str, [Option<Decimal>; 2], Option<Scalar<'a>>);
 type FieldPath<'a> = (RecordPath<'a>, &'a str);
 
 #[derive(Deserialize)]
@@ -59,7 +61,7 @@ struct Offer<'a> {
     _prices: (&'a str, Decimal, Decimal, Option<Decimal>),
     _zone: &'a str,
     _rates: Vec<(Hours, u8, Decimal)>,
-    _requires: Vec<(&'a str, [Option<Decimal>; 2], Option<Scalar<'a>>)>,
+    _requires: Vec<Criterion<'a>>,
     _facts: Vec<(&'a str, Scalar<'a>)>,
     _asks: Vec<FieldPath<'a>>,
     _purpose: &'a str,

@@ -10,7 +10,6 @@ use super::{
 };
 use crate::{
     fields::{Case, Id, NewRow, OldRow, Opaque, Time, unreadable},
-    report::Loss,
     rows::Rows,
 };
 
@@ -33,7 +32,7 @@ struct Profile<'a> {
 /// From `petname` to `rekey`.
 #[derive(Deserialize)]
 struct Session<'a> {
-    petname: &'a str,
+    _petname: &'a str,
     _since_and_pending_until: [Time; 2],
     _confirmations: [bool; 2],
     _their_profile: Profile<'a>,
@@ -65,7 +64,8 @@ enum RekeyStage<'a> {
 struct Doubts {
     paused_until: Option<Time>,
     rival_at: Option<Time>,
-    waiting_offer: Option<(Id, Time, Time, bool)>,
+    /// Its sender makes it again.
+    _waiting_offer: Option<(Id, Time, Time, bool)>,
     peer_doubt: Option<(Doubt, Time)>,
     objection: Option<Objection>,
 }
@@ -129,7 +129,7 @@ fn convert_relationship(rows: &mut Rows<'_>, _: &[u8], old: &OldRow) -> StoreRes
     old.finish()?;
 
     // A restored peer's keys were taken at once, and only a pause held values back from it. Once that
-    // is over, the peer is believed, and names its new live key.
+    // is over, the peer is believed, and names its new live key. Until then it needs a yes.
     let is_paused = doubts.paused_until.is_some_and(|until| rows.now < until);
     if doubts.paused_until.is_some() && !is_paused {
         their_live = None;
@@ -142,10 +142,7 @@ fn convert_relationship(rows: &mut Rows<'_>, _: &[u8], old: &OldRow) -> StoreRes
             CONTESTED
         });
         state = if state == CLOSED { CLOSED } else { FROZEN };
-    }
-    if (is_paused || doubts.waiting_offer.is_some()) && state != CLOSED {
-        let peer = session.petname.to_owned();
-        rows.losses.push(Loss::Restore { peer });
+        rows.put(&[b"f", id.as_slice(), &[5]].concat(), NewRow::new());
     }
 
     let paired_counter_key = [b"Q", id.as_slice(), &[0]].concat();

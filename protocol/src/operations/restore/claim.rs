@@ -39,6 +39,7 @@ use crate::{
     step::{
         command::{ClaimMatch, EventKind, NodeKind, PeerState},
         store::StoreResult,
+        table::Key,
         tx::{Note, StepResult, Tx},
     },
     wire::{
@@ -382,6 +383,11 @@ pub(crate) fn approve(
     words: &str,
     shown: &str,
 ) -> StepResult<ClaimMatch> {
+    if super::unconfirmed::is_waiting(tx, peer)? {
+        super::unconfirmed::confirm(tx, peer)?;
+        return Ok(ClaimMatch::Listed);
+    }
+
     let now = tx.wall();
     let name = peer.petname.clone();
     peer.doubts.drop_lapsed_claims(now);
@@ -439,6 +445,10 @@ fn parse_words(text: &str) -> Vec<String> {
 
 /// Records our person's no to all open claims. It stops a pause, and takes back an earlier yes.
 pub(crate) fn decline(tx: &mut Tx<'_>, peer: &mut Relationship) -> StepResult<()> {
+    if super::unconfirmed::is_waiting(tx, peer)? {
+        tx.delete(&Key::unconfirmed_restore(peer.id));
+        return Ok(());
+    }
     if !peer.doubts.has_claim(tx.wall()) {
         let peer = peer.petname.clone();
         return Err(Refusal::NoBackupWaits { peer }.into());

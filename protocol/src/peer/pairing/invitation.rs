@@ -193,6 +193,12 @@ pub fn parse_scanned(text: &str) -> Result<Scanned, Refusal> {
         Err(InvitationError::Truncated) if error == InvitationError::Damaged => {
             InvitationError::Truncated
         }
+        // Its checksum holds and its version is a code's, so it has the layout from before cards.
+        Err(InvitationError::Truncated | InvitationError::Damaged)
+            if error == (InvitationError::Newer { version: 3 }) =>
+        {
+            return Err(Refusal::CodeOlder {});
+        }
         Err(_) => error,
     };
 

@@ -76,7 +76,7 @@ const EXPLAINED: &[(&str, &str)] = &[
     // These are derived from the bills, by rules that have changed.
     ("5cbe43c3", "bill list: items: due_withheld"),
     ("5cbe43c3", "bill list: items: warnings"),
-    // The pause after Dana's restore still runs, so the shop is told to have her restore again.
+    // The pause after Dana's restore still runs, so she waits for the shop's yes.
     (
         "085e5124-postgres",
         "state: \"paired\" has become \"frozen\"",

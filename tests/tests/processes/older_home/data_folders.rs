@@ -5,7 +5,7 @@ use std::fs;
 use allod_crypto::sha256;
 use allod_harness::{Node, control::request, until};
 use data_encoding::HEXLOWER;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::archive::{Archive, SIZE, assert_is_taken_back};
 use crate::agents::{Assistant, CITY, NEW};
@@ -106,7 +106,7 @@ fn an_assistant_reads_on_after_her_passphrase(name: &str) {
 fn what_cannot_come_over_is_named_once_in_today_and_in_doctor() {
     let archive = Archive::open("085e5124-postgres");
     let shop = archive.node("shop").started();
-    let expected = ["upgrade-signs", "upgrade-domain-file", "upgrade-restore"];
+    let expected = ["upgrade-signs", "upgrade-domain-file"];
 
     let notes = shop.run("today")["upgrade_notes"].clone();
     let notes = notes.as_array().unwrap();
@@ -114,12 +114,43 @@ fn what_cannot_come_over_is_named_once_in_today_and_in_doctor() {
         Vec::from_iter(notes.iter().map(|note| &note["id"])),
         expected
     );
-    assert_eq!(notes[2]["peer"], "dana");
 
     let report = request(&shop, "GET", "/v1/doctor", "").json();
     let checks = report["checks"].as_array().unwrap().iter();
     let named = checks.filter(|check| check["name"] == "upgrade");
     assert_eq!(Vec::from_iter(named.map(|check| &check["id"])), expected);
+}
+
+#[test]
+fn a_peer_in_its_pause_is_let_in_by_one_yes() {
+    let archive = Archive::open("085e5124-postgres");
+    let shop = archive.node("shop").started();
+    let dana = archive.node("dana").started();
+    let waiting = shop.run("peer show dana");
+    assert_eq!(waiting["state"], "frozen");
+    assert_eq!(waiting["doubts"][0]["id"], "doubt-restore-waits");
+
+    shop.run("peer resume dana --backup --yes");
+    until("her node takes part again", 60, || {
+        let _ = dana.try_run("peer resume shop --yes");
+        dana.run("peer show shop")["state"] == "paired"
+    });
+    dana.run(&format!("set {SIZE}=36"));
+    dana.run(&format!("lend shop {SIZE} --purpose care --yes"));
+    shop.wait_for_value(SIZE, "dana", "36");
+}
+
+#[test]
+fn an_earlier_sign_is_called_out_of_date_and_its_code_has_a_new_text() {
+    let archive = Archive::open("085e5124-redb");
+    let shop = archive.node("shop").started();
+    let alice = archive.node("alice").started();
+    let text_of = |list: &Value| list["items"][0]["code"].as_str().unwrap().to_owned();
+
+    let earlier = text_of(&archive.expected["homes"]["shop"]["code list"]);
+    let refused = alice.expect_refusal(&format!("peer accept {earlier} --yes"));
+    assert!(refused.attempt.contains("new code"), "{}", refused.message);
+    assert_ne!(text_of(&shop.run("code list")), earlier);
 }
 
 /// Three years on, Dana's pause is long over.
