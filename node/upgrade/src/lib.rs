@@ -189,6 +189,9 @@ impl Upgrade {
         let converted = Overlay::new(view, &batch);
         let mut tx = Tx::new(&converted, context.vault, context.rng, context.now);
         upgraded::complete(&mut tx)?;
+        if !self.is_of_backup {
+            upgraded::tell_waiting_peers(&mut tx)?;
+        }
         for bucket in shredded {
             Job::schedule_reseal(&mut tx, bucket)?;
         }

@@ -20,7 +20,7 @@ pub(crate) mod first_entry;
 pub(crate) mod former_keys;
 pub(crate) mod giving;
 mod statement;
-pub(crate) mod unconfirmed;
+pub mod unconfirmed;
 
 use allod_crypto::{ChainValue, RelationshipSecret, SigningIdentity};
 use statement::load_peer_statement;

@@ -3,11 +3,13 @@
 //! Everything here is done only where it is missing, so it suits data of any earlier format.
 
 use crate::{
+    dispatch::kinds::Body,
     model::sorting::CompactSort,
+    operations::restore::unconfirmed,
     peer::{
         case::Case,
         chosen_labels::ChosenLabels,
-        concern,
+        concern, log,
         petname::{self, looks_like_customer_number},
         relationship::Relationship,
         subject,
@@ -21,7 +23,7 @@ use crate::{
         store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{StepResult, Tx},
+        tx::{StepError, StepResult, Tx},
     },
 };
 
@@ -53,6 +55,24 @@ pub fn complete(tx: &mut Tx<'_>) -> StoreResult<()> {
     addresses.compact_sort();
     addresses.dedup();
     lent_address::detach_removed(tx, &addresses)
+}
+
+/// Writes one entry to each peer whose restore waits for a yes. Its relationship is frozen, so nothing
+/// else would show that peer that this node has updated.
+///
+/// # Errors
+/// A fault if the store fails.
+pub fn tell_waiting_peers(tx: &mut Tx<'_>) -> StoreResult<()> {
+    for key in tx.scan_keys(&Key::table(Table::Relationships))? {
+        let peer = Relationship::load(tx, key.relationship_id())?;
+        if unconfirmed::is_waiting(tx, &peer)?
+            && let Err(StepError::Fault(fault)) =
+                log::append(tx, &peer, &Body::supported_kinds(), None)
+        {
+            return Err(fault);
+        }
+    }
+    Ok(())
 }
 
 /// A reseal counts tables by their place in the list, which differs between formats. It starts over,

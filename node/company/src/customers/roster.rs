@@ -31,7 +31,7 @@ use allod_protocol::{
         refusal::Code,
         time::Timestamp,
     },
-    operations::customer_list::NUMBER_FIELD,
+    operations::{customer_list::NUMBER_FIELD, restore::unconfirmed},
     peer::{
         case::{Case, CaseTable},
         chosen_labels::ChosenLabels,
@@ -183,7 +183,8 @@ impl Standing {
             // After the company's own restore every customer doubts it, which the review counts.
             let doubts = peer.doubts.views(None, tx.wall());
             let settled = [DoubtJson::APPROVED, DoubtJson::DECLINED];
-            standing.is_doubted = doubts.iter().any(|doubt| !settled.contains(&doubt.id));
+            standing.is_doubted = doubts.iter().any(|doubt| !settled.contains(&doubt.id))
+                || unconfirmed::is_waiting(tx, &peer)?;
             standing.has_open_proposal = Proposal::load_open_with(tx, id)?
                 .iter()
                 .any(Proposal::is_our_turn);

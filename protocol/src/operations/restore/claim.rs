@@ -487,7 +487,8 @@ pub(crate) fn freeze_as_contested(
     tx: &mut Tx<'_>,
     relationship: &mut Relationship,
 ) -> StepResult<()> {
-    if !relationship.may_notify() {
+    let is_unconfirmed = super::unconfirmed::is_waiting(tx, relationship)?;
+    if !relationship.may_notify() && !is_unconfirmed {
         return Ok(());
     }
 
@@ -499,7 +500,7 @@ pub(crate) fn freeze_as_contested(
     let reason = if relationship.state == PeerState::Restored {
         Freeze::ContestedWhileRestored
     } else {
-        Freeze::Contested
+        relationship.frozen.unwrap_or(Freeze::Contested)
     };
     relationship.freeze(tx, reason);
 

@@ -15,7 +15,10 @@ use crate::{
 };
 
 /// Whether the relationship is frozen only for this reason.
-pub(crate) fn is_waiting(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+///
+/// # Errors
+/// A fault if the store fails.
+pub fn is_waiting(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
     Ok(peer.is_contested()
         && !peer.doubts.has_claim(tx.wall())
         && tx.has(&Key::unconfirmed_restore(peer.id))?)
