@@ -311,7 +311,7 @@ def hold_a_loan(program):
         print("paired: both screens show", *shown["words"])
 
         city = ("contact/me/city", None)
-        allod("grant", "Second", "contact/me/city", "transaction/*/amount", "--purpose", "delivery", "--yes")
+        allod("lend", "Second", "contact/me/city", "transaction/*/amount", "--purpose", "delivery", "--yes")
         require("cells arrive", company.waits_for(lambda: company.holder.reads(*city) == {"Scalar": {"Text": "Paris"}}))
         grant = next(iter(company.holder.grants.values()))
         require("a column has two records", company.waits_for(lambda: len(grant["cells"]) == 3))

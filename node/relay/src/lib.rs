@@ -13,6 +13,7 @@ mod acme;
 pub mod catch_up;
 mod config;
 mod context;
+mod error;
 mod gossip;
 mod http;
 pub mod limits;

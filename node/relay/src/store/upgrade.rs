@@ -7,7 +7,7 @@ use allod_upgrade::Upgrade;
 use rusqlite::Connection;
 
 use super::ledger::{FILE, FORMAT, SETTINGS};
-use crate::operator::RelayError;
+use crate::error::RelayError;
 
 /// The database's name in format 1.
 const FORMER_FILE: &str = "market.sqlite";
