@@ -183,6 +183,8 @@ fn parse_and_run(typed: Vec<OsString>) -> CliResult {
     };
 
     let home = resolve_home(arguments.home)?;
+    // Some commands connect by themselves.
+    allod_daemon::server::system_proxy::recall(&home);
     let session = Session {
         client: Client::for_command(&home)
             .with_lang(lang)

@@ -10,6 +10,7 @@ pub mod downloads;
 pub mod feed;
 pub mod idempotency;
 pub mod mirror;
+pub mod queue;
 pub(crate) mod showings;
 pub mod staff;
 pub mod systems;

@@ -19,6 +19,7 @@
 mod applying_rules;
 mod card_fetches;
 mod card_publishing;
+mod catching_up;
 mod census;
 mod checking_in;
 mod command;
@@ -65,6 +66,7 @@ mod visits;
 use std::time::Duration;
 
 use allod_crypto::Vault;
+use catching_up::CatchUp;
 use census::Census;
 use delayed_reads::DelayedReads;
 use disk_space::DiskSpace;
@@ -222,6 +224,7 @@ struct EngineState {
     // The commands that wait for a peer.
     replies: PendingReplies,
     delayed_reads: DelayedReads,
+    catch_up: CatchUp,
     /// The events that the current step has produced for waiting commands. They are cleared after
     /// each step.
     wait_events: Vec<WaitEvent>,
@@ -277,6 +280,7 @@ impl Engine {
             openings: Openings::default(),
             replies: PendingReplies::default(),
             delayed_reads: DelayedReads::default(),
+            catch_up: CatchUp::new(now),
             wait_events: Vec::new(),
             disk: DiskSpace::default(),
             jobs: JobScheduler::new(),
@@ -315,6 +319,14 @@ impl Engine {
         {
             return Ok(step);
         }
+
+        // A command that has waited for the relays takes the place of a tick.
+        let next_tick = self.state.due_times.next_rekey_check();
+        self.state.catch_up.on_step(now, next_tick);
+        let event = match event {
+            Event::Tick => self.state.catch_up.take_released(now).unwrap_or(event),
+            event => event,
+        };
 
         let source = EventSource::from_event(&event, &self.state.sessions);
         let mut tx = Tx::new(view, &self.vault, &mut *rng, now);
@@ -407,7 +419,7 @@ impl Engine {
         self.state.next_timer(now)
     }
 
-    /// Whether the home is moving to another device, so that the engine only reads and revokes.
+    /// Whether the home is moving to another device, so that the engine only reads.
     #[must_use]
     pub fn is_retired(&self) -> bool {
         self.state.is_retired
@@ -479,7 +491,7 @@ impl EngineState {
     /// the peers to dial later, a page at a time.
     fn resume_work(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         if self.is_retired {
-            return Ok(self.recall_sender.resume(tx)?);
+            return Ok(());
         }
 
         // Records whether this home lends as a company or as a person. If that has changed, the
@@ -520,9 +532,7 @@ impl EngineState {
         // The outbound id shows whether a dial or a request belongs to a search for a moved peer,
         // a recall, a card or an opening. Those arms come before the general ones.
         match event {
-            Event::Command { ticket, command } => {
-                self.run_command_and_count_revision(tx, ticket, command)
-            }
+            Event::Command { ticket, command } => self.run_or_hold_command(tx, ticket, command),
             Event::Tick => self.tick(tx),
             Event::Listening { addresses } => {
                 self.on_listening(tx, addresses);
@@ -606,6 +616,10 @@ impl EngineState {
                 sender,
                 post,
             } => self.on_opening_collected(tx, relay, sender, post),
+            Event::CaughtUp { outbound_id } => {
+                self.catch_up.on_caught_up(outbound_id);
+                Ok(())
+            }
             Event::CardsLost => {
                 self.publish_cards_soon(tx);
                 Ok(())

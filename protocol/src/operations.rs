@@ -5,6 +5,7 @@ pub mod addresses;
 pub mod backup;
 pub mod checks;
 pub mod customer_list;
+pub mod erasure;
 pub(crate) mod feed_updates;
 pub mod fulfil;
 pub mod held_values;

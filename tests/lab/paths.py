@@ -209,7 +209,7 @@ def shop_through_proxy(lab):
 
 
 def socks_stays(lab):
-    "The last SOCKS proxy that she named outlasts plain commands and a restart, until she removes it."
+    "The last SOCKS proxy that she named outlasts plain commands, a restart and a stop, until she removes it."
     (shop, code), ana = bakery(lab), Laptop(lab, "ana")
     ana.variables = {"ALL_PROXY": f"socks://{WEB}:9"}
     ana.start()
@@ -222,9 +222,30 @@ def socks_stays(lab):
     ana.variables = {"ALL_PROXY": f"socks5h://{WEB}:9"}
     ana.do("restart")
     ana.variables = {}
+    ana.stop()
+    ana.start()
     ana.do("revoke", s, "--yes")
     waits_for(ana, s, "proxy_unreachable")
     assert not lab.visited(ana)
+
+    ana.variables = {"ALL_PROXY": "none"}
+    ana.raw("doctor")
+    lost(shop, a)
+
+
+def socks_ends_direct(lab):
+    "A new SOCKS proxy ends her direct connection, and `doctor` says that it is dead."
+    shop, ana = lab.company("volt"), Laptop(lab, "ana")
+    s, a = lend(ana.start(), shop, counter_code(shop))
+    assert ana.do("peer", "show", s)["online"]
+
+    ana.variables = {"ALL_PROXY": f"socks5h://{WEB}:9"}
+    checks = json.loads(ana.raw("doctor", "--json").stdout)["checks"]
+    assert [check["id"] for check in checks if check["name"] == "proxy"] == ["doctor-proxy-failed"], checks
+    ana.variables = {}
+    ana.do("revoke", s, "--yes")
+    waits_for(ana, s, "proxy_unreachable")
+    reads(shop, a, "Villeurbanne")
 
     ana.variables = {"ALL_PROXY": "none"}
     ana.raw("doctor")
@@ -246,7 +267,7 @@ def true_causes(lab):
     assert not lab.visited(ana)
 
     ana.firewall("tcp dport 443 reject with tcp reset")
-    fails("refused")
+    fails("refused", ALL_PROXY="none")
     fails("proxy_unreachable", HTTPS_PROXY=f"http://{WEB}:9")
     fails("bad_proxy", HTTPS_PROXY="ftp://proxy.example")
     fails("proxy_refused", HTTPS_PROXY=HttpProxy(status=403).url)
@@ -270,4 +291,4 @@ def true_causes(lab):
 
 
 if __name__ == "__main__":
-    run([one_family, home_and_office, office_without_names, shop_through_proxy, socks_stays, true_causes])
+    run([one_family, home_and_office, office_without_names, shop_through_proxy, socks_stays, socks_ends_direct, true_causes])

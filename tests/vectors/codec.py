@@ -669,6 +669,7 @@ EXTRAS = {
     45: Extra((1, 2), COMPANY_PROOF, lambda proof: len(proof["signature"]) == 64),
     47: Extra((1,), Struct(number=U16, salt=HASH), lambda admission: 1000 <= admission["number"] <= 9999),
     49: Extra((7,), Unit(), lambda _: True),
+    55: Extra((5,), U16, lambda days: 1 <= days <= 90),
     51: Extra((5, 14), STRING, lambda number: re.fullmatch(r"[A-Za-z0-9_./-]{1,40}", number) is not None),
 }
 

@@ -18,7 +18,7 @@ json_structs! {
         /// `birthday`, `address`, `readings`, `hourly_readings` or `statements`; `person` on a
         /// company's node, which computes no answers.
         missing?: Option<String>,
-        /// It has left this month, and so stays the same for everybody until the next.
+        /// This value has left this month. If it comes from imports, it stays until the next.
         fixed: bool,
         /// It needs a consent of its own, and is never part of a quote request.
         delicate: bool,

@@ -61,6 +61,8 @@ operations! {
         mode: Option<Word<Mode>>,
         /// The name of the company's own terms.
         terms: Option<String>,
+        /// The lease that it proposes, in seconds. It must be a whole number of days.
+        lease_s: Option<u64>,
     } -> AskedJson, is_stable = true, is_for_computers = true;
 
     /// Asks both ways. A company with more than 1,000 customers lists them one after the other.
@@ -85,16 +87,20 @@ operations! {
     /// Lends what was asked, or a part of it.
     POST "/v1/asks/{id}/answer" AnswerAsk[id] {
         /// It must name something. Street, postcode and city together bring the other asked lines
-        /// of their address, and so does `contact/me/address`. Without it, all that was asked is
-        /// lent, optional selectors too, but nothing sensitive; that is refused if the ask has a
-        /// `namesake` or `site_denies`.
+        /// of their address, and so does `contact/me/address`. Without it, the required selectors
+        /// are lent, except sensitive ones; that is refused if the ask has a `namesake` or
+        /// `site_denies`. With it, a further answer can lend what earlier ones left out, unless the
+        /// ask is an assistant's or about an order.
         only: Option<Vec<String>>,
         /// RFC 3339; as asked unless given.
         #[schema(value_type = Option<String>)]
         until: Option<OrText<Timestamp>>,
-        /// `follow`, `once` or `reference`; as asked unless given.
+        /// `follow`, `once` or `reference`; as asked unless given, but `once` for an order to a saved
+        /// address.
         #[schema(value_type = Option<String>)]
         mode: Option<Word<Mode>>,
+        /// How long the copy can be read without news from us; as proposed, or else the default.
+        lease_s: Option<u64>,
         /// The terms to lend under; the person's default unless given.
         terms: Option<String>,
         /// The record whose address this loan lends, such as `address/office`; the one that
@@ -154,6 +160,8 @@ json_structs! {
         order?: Option<String>,
         mode: Word<Mode> as String,
         until: Option<Time>,
+        /// The lease that it proposes in place of the lender's default.
+        lease_s?: Option<u64> = ask.lease.map(|lease| lease.as_secs()),
         /// The asker's terms, if it brings any: the code of a ready set, or `own`.
         terms: Option<String>,
         at: Time,
@@ -193,6 +201,8 @@ json_structs! {
         /// When a grant that answers it now would lapse if the asker never heard from us again, if
         /// that is before its end.
         lapses?: Option<Time>,
+        /// While the ask waits for us: the lease of an answer that names neither a lease nor a mode.
+        answer_lease_s?: Option<u64>,
         flags?: Vec<AskFlagJson>,
         /// The terms that they would go under, while the ask waits for us.
         under?: Option<TermsChoiceJson>,
@@ -250,6 +260,8 @@ json_structs! {
         lending: u64,
         /// Not asked: an open ask for this purpose has all that they don't lend.
         waiting: u64,
+        /// Not asked: they said no to an ask for this purpose, and have lent nothing for it since.
+        declined: u64,
         /// Could not be asked, for example because the relationship is frozen or too many asks are
         /// open.
         unable: u64,
@@ -269,6 +281,7 @@ impl AskDetailJson {
             chosen: Vec::new(),
             missing: Vec::new(),
             lapses: None,
+            answer_lease_s: None,
             flags: Vec::new(),
             under: None,
             alike: Vec::new(),
@@ -301,6 +314,7 @@ impl RoundJson {
             asked: tally.asked,
             lending: tally.lending,
             waiting: tally.waiting,
+            declined: tally.declined,
             unable: tally.unable,
             ..Self::default()
         }
@@ -339,6 +353,7 @@ impl RoundJson {
         self.asked += part.asked;
         self.lending += part.lending;
         self.waiting += part.waiting;
+        self.declined += part.declined;
         self.unable += part.unable;
     }
 
@@ -347,6 +362,7 @@ impl RoundJson {
         let groups = [
             ("ask-everybody-lending", self.lending),
             ("ask-everybody-waiting", self.waiting),
+            ("ask-everybody-declined", self.declined),
             ("ask-everybody-unable", self.unable),
         ];
         groups.into_iter().filter(|(_, count)| *count > 0)

@@ -86,15 +86,16 @@ json_structs! {
     pub struct BackupsJson {
         /// Absent if none are made.
         folder: Option<String>,
-        /// The days that a backup is kept, which is also the most backups.
+        /// The days that a backup is kept.
         keep: Option<u8>,
-        /// The backups in the folder, newest first.
+        /// The backups in the folder that can be restored, newest first.
         files: Vec<BackupFileJson>,
         /// The time of the last backup, also of one that was made by hand.
         last: Option<Time>,
         /// Until when a backup in the folder may hold what is removed now.
         holds_until: Option<Time>,
-        /// Why the last attempt failed: `missing`, `full`, `forbidden` or `failed`.
+        /// Why the last attempt failed: `missing`, `full`, `forbidden` or `failed`. It is `damaged`
+        /// while no backup in the folder can be restored.
         problem: Option<String>,
         /// Whether the folder is on the same disk as the data folder, and would be lost with it.
         same_disk: bool,
@@ -116,14 +117,16 @@ json_structs! {
         /// restored. The last two renew nothing until a relay is chosen again.
         state: Word<RelayBackupState> as String,
         relay: Option<String>,
-        /// The time of the backup that is there. It is absent if this node does not know it, or has
-        /// deleted it.
+        /// The time of the backup that is there. It is absent if this node does not know it.
         last: Option<Time>,
         /// The other relays that have a current backup.
         also: Vec<String>,
         /// The peers of whose history, messages or gifts the backup leaves some out, so that it
         /// fits.
         shortened: Vec<String>,
+        /// The names of the original files that the backup leaves out, so that it fits.
+        #[serde(default)]
+        files_left_out: Vec<String>,
         /// The relays that have not yet confirmed the deletion of an earlier backup.
         deleting: Vec<String>,
     }
@@ -145,7 +148,14 @@ impl RelayBackupJson {
         matches!(self.state.known(), Some(Checking | Current | Behind))
     }
 
-    /// The id of the sentence about it, which takes the facts `relay` and `kept`.
+    /// The time of the backup that stays at the relay, if no newer one fits there.
+    #[must_use]
+    pub fn outgrown_at(&self) -> Option<Time> {
+        self.last
+            .filter(|_| self.state == RelayBackupState::TooLarge)
+    }
+
+    /// The id of the sentence about it, which takes the fact `relay`.
     #[must_use]
     pub fn message_id(&self) -> String {
         let id = match &self.state {

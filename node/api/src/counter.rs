@@ -57,7 +57,7 @@ json_structs! {
     pub struct QueueJson {
         /// The latest scan of each, in the order of arrival.
         scans: Vec<CustomerDeedJson>,
-        /// So much has happened that older scans may be missing.
+        /// More customers wait, who came earlier. They are listed as these are served.
         is_cut?: bool,
     }
 

@@ -88,6 +88,8 @@ json_structs! {
     pub struct DeviceRequestJson {
         device: String,
         deliveries: Vec<DeliveryJson>,
+        /// This node was moving to another device, and has cancelled that first. Absent otherwise.
+        move_cancelled?: bool,
     }
 
     /// How far the end of a lost phone's loans has come.

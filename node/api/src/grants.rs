@@ -2,6 +2,7 @@
 
 pub use allod_protocol::step::command::Direction as GrantDirection;
 use allod_protocol::{
+    model::postal::LINE_NAMES,
     model::{limits::OPENING_PATIENCE, path::Selector, purpose::Purpose, time::Timestamp},
     operations::held_values::{self, HeldValue},
     sharing::usage::totals::TotalsView,
@@ -261,6 +262,24 @@ impl GrantJson {
         lacks_label && (self.given_back || is_overdue)
     }
 
+    /// For the loan of an order: the shop's number of it, or else its parcel code.
+    #[must_use]
+    pub fn order_name(&self) -> Option<&str> {
+        let parcel = self.parcel.as_ref()?;
+        Some(parcel.order.as_ref().unwrap_or(&parcel.code))
+    }
+
+    /// Whether it is an open grant of ours that lends the saved address in this record.
+    #[must_use]
+    pub fn lends_saved_address(&self, record: &str) -> bool {
+        let is_line = |selector: &String| match selector.rsplit_once('/') {
+            Some(("contact/me", name)) => self.address.as_deref() == Some(record) && LINE_NAMES.contains(&name),
+            Some((own, name)) => own == record && LINE_NAMES.contains(&name),
+            None => false,
+        };
+        self.is_open() && !self.is_held() && self.selectors.iter().any(is_line)
+    }
+
     /// Its recipients, without the one that stands for the invoice of an order.
     pub fn other_companies(&self) -> impl Iterator<Item = &RecipientJson> {
         let recipients = self.recipients.iter();
@@ -422,6 +441,8 @@ json_structs! {
         lease_until: Option<Time>,
         /// The id of its agreement, unless that is the built-in one.
         signed?: Option<String>,
+        /// For an answer to an ask: the required selectors that are not lent.
+        left_out?: Vec<String> = Vec::new(),
         deliveries: Vec<DeliveryJson> = Vec::new(),
     }
 }
@@ -487,19 +508,20 @@ json_structs! {
         revoked: Vec<RevokedGrantJson>,
         /// What the peer still gets under another grant.
         still_lent: Vec<StillLentJson>,
+        /// If an order's loan has ended: the other orders at that shop whose loans go on.
+        open_orders?: Vec<String>,
         deliveries: Vec<DeliveryJson> = Vec::new(),
         /// `awaited` or `confirmed`.
         purge: Word<PurgeState> as String,
-        /// Until when an honest node that hears nothing may still read.
+        /// Until when an honest node that hears nothing may still read. Absent if no date is certain.
         lease_until: Option<Time>,
         /// The peer has reported that it downloaded some of this into a file. Absent otherwise.
         downloaded?: bool,
         /// Another copy of this node may have sent the peer what this one has not. Absent
         /// otherwise.
         may_hold_unlisted?: bool,
-        /// This node is moving to another device. If that has taken over already, the revocation
-        /// must be repeated there. Absent otherwise.
-        moving?: bool,
+        /// This node was moving to another device, and has cancelled that first. Absent otherwise.
+        move_cancelled?: bool = false,
         /// Those who were allowed to get any of it. Taking back does not reach them.
         recipients?: Vec<RecipientJson>,
     }
@@ -523,7 +545,9 @@ json_structs! {
         /// The record that fills its lines of `contact/me`, if that is another one.
         address?: Option<String>,
         /// Present if it is the loan of an order at a web shop.
-        is_for_order?: bool,
+        is_for_order?: bool = revoked.order.is_some(),
+        /// That order's number, or else its parcel code.
+        order?: Option<String>,
         at: Time,
         /// The newest version that was handed over; 0 if none was.
         delivered_through: u64,

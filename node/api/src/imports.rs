@@ -56,6 +56,9 @@ operations! {
         /// Takes a file that contradicts most known values, which else is refused. `yes` does so
         /// too
         replace: bool,
+        /// Records and customer numbers that come in although a customer had them erased. `yes`
+        /// does not do that
+        allow: Vec<String>,
     } -> ImportedJson, is_upload = true;
 
     /// What each import brought, newest first.
@@ -117,6 +120,18 @@ json_structs! {
         skipped_mails?: Vec<MailSkippedJson>,
         /// The command adds its files, unless it was given a single one.
         files?: Vec<ImportedFileJson>,
+    }
+}
+
+impl SkippedJson {
+    /// If a customer had the row erased: what `allow` must name to import it anyway.
+    pub fn erased_name(&self) -> Option<&str> {
+        let fact = match self.id.as_str() {
+            "import-skip-erasure" => "record",
+            "import-skip-erasure-number" => "number",
+            _ => return None,
+        };
+        self.facts.get(fact)?.as_str()
     }
 }
 

@@ -167,7 +167,7 @@ json_structs! {
         /// A code has opened a phone's app, which has not called all its companies since. Their
         /// news may be waiting, and `POST /v1/sync` fetches it.
         quiet?: bool,
-        /// The node is moving to another device, and only reads and revokes. Absent otherwise.
+        /// The node is moving to another device, and only reads. Absent otherwise.
         moving?: bool,
         /// `open`: the keys are in memory. `sealed`: the node is locked, or is a standby.
         vault: Word<VaultState> as String,

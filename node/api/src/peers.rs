@@ -540,6 +540,8 @@ json_structs! {
         deliveries: Vec<DeliveryJson>,
         /// Those to whom the peer was ever allowed to pass anything on. Ending does not reach them.
         recipients?: Vec<crate::RecipientJson>,
+        /// This node was moving to another device, and has cancelled that first. Absent otherwise.
+        move_cancelled?: bool,
     }
 
     /// What is still to be resumed after a restore.

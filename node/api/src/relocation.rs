@@ -11,8 +11,9 @@ operations! {
     GET "/v1/relocation" ShowRelocation -> RelocationJson;
 
     /// Retires this node, so that another device can go on with it. Until the move ends, the node
-    /// contacts nobody, and refuses all changes except revocations. It takes either `relay` or
-    /// `key`. If the relay does not take the copy, nothing changes. It is refused for a shard.
+    /// contacts no peer, and refuses all changes. A revocation first cancels the move, and is
+    /// refused if that fails. It takes either `relay` or `key`. If the relay does not take the copy,
+    /// nothing changes. It is refused for a shard.
     POST "/v1/relocation" BeginRelocation {
         /// The relay at which the sealed copy waits. The copy may have about 4 MiB.
         relay: Option<String>,
@@ -23,8 +24,8 @@ operations! {
         passphrase: Option<Secret>,
     } -> RelocationJson;
 
-    /// The file of a move by file, which only the new node opens. Each download holds all
-    /// revocations so far. After the first, the move can be cancelled only by force.
+    /// The file of a move by file, which only the new node opens. After the first download, the
+    /// move can be cancelled only by force.
     GET "/v1/relocation/file" DownloadRelocation -> Raw,
         media_type = "application/octet-stream";
 
@@ -64,16 +65,19 @@ json_structs! {
         /// `off`; `preparing` until the relay has the copy or the file is downloaded; `waiting`
         /// for the new device; `unreachable` while the relay does not answer; `unconfirmed` if it
         /// shows neither the copy nor who took it; `file` once that is downloaded; `arrived` if the
-        /// new device runs without a revocation; or `erasing`.
+        /// new device runs and `repeat` is not empty; or `erasing`.
         state: Word<RelocationState> as String,
         /// The relay of the move. Without a move it is the proposed one, if any is known.
         relay: Option<String>,
         /// What to enter on the new device. Whoever has it can take the node.
         code?: Option<String>,
+        /// The proxy that the code names, without its login. The new device reaches the relay only
+        /// through it, which a phone can't.
+        proxy?: Option<String>,
         /// The fingerprint of the key to which the file is sealed.
         key?: Option<String>,
-        /// The peers from which something was taken back too late for the new device, or after a
-        /// file was made. That must be repeated on the new device.
+        /// The peers from which an older program took something back during this move. That must
+        /// be repeated on the new device.
         repeat: Vec<String>,
     }
 }

@@ -35,6 +35,9 @@ json_structs! {
         codes: Vec<ReviewCodeJson>,
         /// The passwords and other outside secrets to enter again. A person's node has these too.
         missing_secrets?: Vec<MissingSecretJson>,
+        /// The relays that may still show the codes from before the restore, through which no loan
+        /// arrives. They are older, or have not answered.
+        relays_with_old_codes?: Vec<String> = to_texts(&waiting.relays_with_old_codes),
         /// Present while invoices, and all else that customers are given or lent, are on hold.
         gifts?: bool = waiting.gifts,
         /// How many customers are back, on the shards that were restored in the last 30 days.

@@ -1,10 +1,12 @@
 //! Decides what an answer to an ask lends, whether the ask came in the log or with a company's
 //! code.
 
+use std::time::Duration;
+
 use allod_api::Time;
 use allod_protocol::{
     model::{path::Selector, postal},
-    step::command::{AskView, FieldView, Mode},
+    step::command::{AskView, FieldView},
 };
 
 use crate::server::Api;
@@ -15,15 +17,21 @@ pub fn asked_selectors(ask: &AskView) -> Vec<Selector> {
     asked.map(|(selector, _)| selector.clone()).collect()
 }
 
-/// The selectors that an answer lends if it names `only` these. Without any, that is all that was
-/// asked except what is sensitive.
+/// The selectors that an answer lends if it names `only` these. Without any, that is what the ask
+/// requires, except what is sensitive.
 pub fn chosen_selectors(ask: &AskView, only: &[Selector]) -> Vec<Selector> {
-    let mut asked = asked_selectors(ask);
-    if !only.is_empty() {
-        return postal::widen_answer(only, &asked);
+    let mut chosen = only.to_vec();
+    if chosen.is_empty() {
+        chosen = required_selectors(ask);
+        chosen.retain(|selector| !selector.is_sensitive());
     }
-    asked.retain(|selector| !selector.is_sensitive());
-    asked
+    postal::widen_answer(&chosen, &asked_selectors(ask))
+}
+
+/// The selectors that an ask requires.
+pub fn required_selectors(ask: &AskView) -> Vec<Selector> {
+    let required = ask.selectors.iter().filter(|(_, is_required)| *is_required);
+    required.map(|(selector, _)| selector.clone()).collect()
 }
 
 /// The selectors of an ask that have none of these `values`. An empty line is not missing if its
@@ -45,7 +53,12 @@ pub fn missing_selectors(ask: &AskView, values: &[FieldView]) -> Vec<Selector> {
 /// When a grant that answers this ask now would lapse without a further word from us, if that is
 /// before its end.
 pub fn lapse_time(api: &Api, ask: &AskView) -> Option<Time> {
-    let lapse = api.now().after(api.platform().default_lease());
-    let is_cut_short = ask.mode == Mode::Follow && ask.until.is_none_or(|end| lapse < end);
+    let lapse = api.now().after(answer_lease(api, ask)?);
+    let is_cut_short = ask.until.is_none_or(|end| lapse < end);
     is_cut_short.then_some(Time(lapse))
+}
+
+/// The lease of a grant that answers this ask as it was made.
+pub fn answer_lease(api: &Api, ask: &AskView) -> Option<Duration> {
+    ask.lease.or(api.platform().default_lease(ask.mode))
 }

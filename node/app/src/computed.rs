@@ -1,8 +1,9 @@
 //! Puts computed answers beside the node's own fields, for the routes that read and lend them.
 //!
 //! A computed answer is a value that the node derives from the person's records, such as her yearly
-//! use of electricity. Once it is disclosed, it is "fixed": the engine stores it, and it can't
-//! change for the rest of that month. Any other is computed when it is needed and is not stored.
+//! use of electricity. The engine stores each value that is disclosed. One that comes from imports
+//! is then "fixed", and can't change for the rest of that month. Any other is computed when it is
+//! needed.
 
 use allod_api::{YEARLY_KWH, YEARLY_KWH_RANGE};
 use allod_core::failure::NodeRefusal;
@@ -35,8 +36,10 @@ const YEARLY_STEP_KWH: i64 = 500;
 pub struct AnswerState {
     pub answer: ComputedAnswer,
     pub value: Result<Scalar, MissingData>,
-    /// Whether it was disclosed this month, and so can't change before the next.
+    /// Whether this value was disclosed this month.
     pub is_fixed: bool,
+    /// Whether it comes from what the person typed, and so follows her corrections.
+    is_typed: bool,
 }
 
 /// The present month, by the node's clock and time zone.
@@ -45,8 +48,8 @@ pub fn current_month(api: &Api) -> AsOf {
 }
 
 /// Returns the value that each of these computed answers would be disclosed with, in their order:
-/// the stored one if it was already disclosed in the month `as_of`, or else a fresh one. It stores
-/// nothing.
+/// the stored one if it comes from imports and was already disclosed in the month `as_of`, or else a
+/// fresh one. It stores nothing.
 ///
 /// # Errors
 /// The node is a company's, whose records are about other people.
@@ -67,17 +70,20 @@ pub async fn evaluate(
     let answers = answers.to_vec();
     with_index(api, move |index| {
         let evaluate_one = |answer| {
-            let fixed = fixed
+            let disclosed = fixed
                 .iter()
-                .find(|fixed| fixed.is_for(answer, as_of.month()));
-            let value = match fixed {
-                Some(fixed) => Ok(fixed.value.clone()),
-                None => compute(index, answer, &as_of),
-            };
+                .rfind(|fixed| fixed.is_for(answer, as_of.month()))
+                .map(|fixed| &fixed.value);
+            let typed = compute_from_typed(index, answer, &as_of);
+            let is_typed = typed.is_some();
+            let value = typed
+                .or_else(|| disclosed.cloned().map(Ok))
+                .unwrap_or_else(|| computed::compute(index, answer, &as_of));
             AnswerState {
                 answer,
+                is_fixed: disclosed.is_some() && disclosed == value.as_ref().ok(),
+                is_typed,
                 value,
-                is_fixed: fixed.is_some(),
             }
         };
         answers.into_iter().map(evaluate_one).collect()
@@ -85,20 +91,26 @@ pub async fn evaluate(
     .await
 }
 
-/// Computes an answer from the records in `index`. If meter readings for the yearly energy use are
-/// missing, the figure that the user typed replaces them. It is rounded to the nearest
-/// [`YEARLY_STEP_KWH`] and capped, as a computed one is.
-fn compute(index: &mut Index, answer: ComputedAnswer, as_of: &AsOf) -> Result<Scalar, MissingData> {
-    let missing_input = match computed::compute(index, answer, as_of) {
-        Err(missing_input) if answer == ComputedAnswer::EnergyYearly => missing_input,
-        outcome => return outcome,
-    };
+/// Computes an answer from what the person typed. Returns `None` for one that comes from imports.
+///
+/// The yearly energy use that she typed counts only while meter readings are missing. It is rounded
+/// to the nearest [`YEARLY_STEP_KWH`] and capped, as a computed one is.
+fn compute_from_typed(
+    index: &mut Index,
+    answer: ComputedAnswer,
+    as_of: &AsOf,
+) -> Option<Result<Scalar, MissingData>> {
+    if !answer.drifts_with_imports() {
+        return Some(computed::compute(index, answer, as_of));
+    }
+    if answer != ComputedAnswer::EnergyYearly || computed::compute(index, answer, as_of).is_ok() {
+        return None;
+    }
 
-    let kwh = typed_kwh(index).ok_or(missing_input)?;
+    let kwh = typed_kwh(index)?;
     let rounded = (i64::from(kwh) + YEARLY_STEP_KWH / 2) / YEARLY_STEP_KWH * YEARLY_STEP_KWH;
-    Ok(Scalar::Integer(
-        rounded.min(computed::YEARLY_MAX_KWH).into(),
-    ))
+    let capped = rounded.min(computed::YEARLY_MAX_KWH);
+    Some(Ok(Scalar::Integer(capped.into())))
 }
 
 /// The electricity that the user says they use in a year.
@@ -116,12 +128,7 @@ pub fn typed_kwh(index: &Index) -> Option<u32> {
 /// # Errors
 /// A selector has a `*` or an unknown name, or an answer lacks its inputs.
 pub async fn answers_to_lend(api: &Api, selectors: &[Selector]) -> Reply<MonthlyAnswers> {
-    let as_of = current_month(api);
-    let values = evaluate_selectors(api, &as_of, selectors, OnMissingField::Refuse).await?;
-    Ok(MonthlyAnswers {
-        month: as_of.month(),
-        values,
-    })
+    evaluate_selectors(api, &current_month(api), selectors, OnMissingField::Refuse).await
 }
 
 /// Evaluates the answers that these selectors name. `missing` says whether one that is unknown or
@@ -131,7 +138,7 @@ async fn evaluate_selectors(
     as_of: &AsOf,
     selectors: &[Selector],
     missing: OnMissingField,
-) -> Reply<Vec<(ComputedAnswer, Scalar)>> {
+) -> Reply<MonthlyAnswers> {
     let mut answers = Vec::new();
     for selector in selectors {
         match ComputedAnswer::from_selector(selector) {
@@ -141,14 +148,22 @@ async fn evaluate_selectors(
         }
     }
 
-    let mut values = Vec::new();
+    let mut found = MonthlyAnswers {
+        month: as_of.month(),
+        values: Vec::new(),
+        typed: Vec::new(),
+    };
     if missing == OnMissingField::Skip && api.is_company() {
-        return Ok(values);
+        return Ok(found);
     }
 
-    for AnswerState { answer, value, .. } in evaluate(api, as_of, &answers).await? {
-        match value {
-            Ok(value) => values.push((answer, value)),
+    for state in evaluate(api, as_of, &answers).await? {
+        let answer = state.answer;
+        if state.is_typed {
+            found.typed.push(answer);
+        }
+        match state.value {
+            Ok(value) => found.values.push((answer, value)),
             Err(_) if missing == OnMissingField::Skip => {}
             Err(missing_input) => {
                 let path = answer.as_str().to_owned();
@@ -157,7 +172,7 @@ async fn evaluate_selectors(
             }
         }
     }
-    Ok(values)
+    Ok(found)
 }
 
 /// Adds the computed answers that `selectors` name to `views`, which is the engine's preview of the
@@ -177,7 +192,8 @@ pub async fn add_to_preview(
             .is_none_or(|selector| !selector.kind().is_computed())
     });
 
-    for (answer, value) in evaluate_selectors(api, &as_of, selectors, missing).await? {
+    let found = evaluate_selectors(api, &as_of, selectors, missing).await?;
+    for (answer, value) in found.values {
         views.push(FieldView {
             selector: Some(answer.selector()),
             ..answer_view(answer, value, as_of.start_of(as_of.first_day))
@@ -236,13 +252,14 @@ async fn read_path(api: &Api, month: &AsOf, path: &Path) -> Reply<Vec<FieldView>
     }
 
     let mut found = evaluate_selectors(api, month, &selectors, OnMissingField::Skip).await?;
-    if found.is_empty() {
+    if found.values.is_empty() {
         // This fails with the reason why there is no value.
         found = evaluate_selectors(api, month, &selectors, OnMissingField::Refuse).await?;
     }
 
     let at = month.start_of(month.first_day);
     Ok(found
+        .values
         .into_iter()
         .map(|(answer, value)| answer_view(answer, value, at))
         .collect())

@@ -119,10 +119,13 @@ async fn revoke_on_device(
     api: Api,
     RevokeOnDevice { grant }: RevokeOnDevice,
 ) -> Reply<DeviceRequestJson> {
-    let (device, deliveries) = api.run(RequestRevocation(grant)).await?;
+    let request = move || RequestRevocation(grant.clone());
+    let ((device, deliveries), move_cancelled) =
+        crate::relocation::take_back(&api, request).await?;
     Ok(DeviceRequestJson {
         device,
         deliveries: deliveries_json(deliveries),
+        move_cancelled,
     })
 }
 

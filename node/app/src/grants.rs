@@ -15,6 +15,7 @@ use allod_protocol::{
         postal::{self, Line},
     },
     operations::{held_values, older_grants::ListOlderGrants, view},
+    peer::subject::RejectSelfChosenName,
     sharing::{grant::check_lease, terms::choice::PlannedGrant, usage::totals::ReadUseTotals},
     step::command::{self, GrantState, GrantView, Lending, Mode, OnMissingField, Page},
 };
@@ -40,13 +41,23 @@ pub fn routes() -> Routes {
             list_held_values,
             preview_revocation,
             grant_detail,
-            revoke = |RevokeGrant { id }| Ok(command::RevokeGrant { grant: id }),
+            revoke,
             give_back,
             used,
             use_totals = |ShowUseTotals { name }| Ok(ReadUseTotals(name)),
             access
         ]
     )
+}
+
+/// Handles `POST /v1/grants/{id}/revoke`.
+async fn revoke(api: Api, RevokeGrant { id }: RevokeGrant) -> Reply<allod_api::RevokedJson> {
+    let revoke = move || command::RevokeGrant { grant: id.clone() };
+    let (answer, move_cancelled) = crate::relocation::take_back(&api, revoke).await?;
+    Ok(allod_api::RevokedJson {
+        move_cancelled,
+        ..answer.into()
+    })
 }
 
 /// Handles `POST /v1/grants`.
@@ -57,6 +68,7 @@ pub async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
     let named = parse_selectors(&request.selectors)?;
     let mode = require_mode_for(request.mode.as_ref(), [&named, &[]])?;
     let selectors = resolve_selectors(&api, named, mode, request.exact).await?;
+    reject_self_chosen_name(&api, &request.peer).await?;
     let lending = Lending {
         peer: request.peer.into(),
         selectors,
@@ -84,6 +96,14 @@ pub async fn grant(api: Api, request: Lend) -> Reply<GrantedJson> {
     let granted =
         crate::terms::lend_under_terms(&api, loan, terms, &lending.selectors, make_command).await?;
     Ok(granted.into())
+}
+
+/// On a company's node, refuses to lend to a name that a customer chose.
+async fn reject_self_chosen_name(api: &Api, name: &str) -> Reply<()> {
+    if api.is_company() {
+        api.output(RejectSelfChosenName(name.to_owned())).await?;
+    }
+    Ok(())
 }
 
 /// The selectors that a grant lends if its request has `named` these.
@@ -192,6 +212,10 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
     let named = parse_selectors(&texts)?;
     let mode = require_mode_for(mode.as_ref(), [&named, &[]])?;
     let requested = resolve_selectors(&api, named, mode, exact).await?;
+    // With a purpose, it previews a loan that is about to be made.
+    if let Some(name) = peer.as_ref().filter(|_| purpose.is_some()) {
+        reject_self_chosen_name(&api, name).await?;
+    }
 
     // The engine knows only stored fields. It also gets an empty request, which it refuses.
     let mut stored = requested.clone();

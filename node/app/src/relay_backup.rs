@@ -29,7 +29,7 @@ use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
 use self::{
-    plan::{BackupPlan, Replica},
+    plan::{BackupPlan, FilesLeftOut, Replica},
     renewal::{BackupSlot, RemoteState, RenewalState},
     snapshot::ChangeMarks,
 };
@@ -78,6 +78,7 @@ pub async fn relay_backup(api: Api, _: ShowRelayBackup) -> Reply<RelayBackupJson
         last: None,
         also: Vec::new(),
         shortened: Vec::new(),
+        files_left_out: Vec::new(),
         deleting: to_texts(leftovers.iter().map(|replica| &replica.relay)),
     };
     if targets.is_empty() {
@@ -124,6 +125,7 @@ pub async fn relay_backup(api: Api, _: ShowRelayBackup) -> Reply<RelayBackupJson
     if !is_gone && let Some(stored) = stored {
         answer.last = Some(Time(stored.at));
         answer.shortened.clone_from(&stored.shortened);
+        answer.files_left_out = FilesLeftOut::load_names(&api, worst_relay).await?;
     }
     Ok(answer)
 }

@@ -3,6 +3,8 @@
 //! Each step is recorded by the engine before the next begins, and [`follow_forever`] goes on from
 //! whatever is recorded. So a move that a crash or a closed app has interrupted continues at the
 //! next start. The home is erased only on an authentic mark, or on its owner's word.
+//!
+//! A retired home sends nothing, so [`take_back`] cancels the move before it revokes.
 
 use std::{
     io::{self, Write},
@@ -19,7 +21,8 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     relay::{client::RelayClient, json::BACKUP_MAX_BYTES},
     relocation::{
-        Confirmation, copy,
+        Confirmation,
+        copy::{self, CarriedSettings},
         slot::{Content, Slot, Swap},
     },
     system::{BoxFuture, locked},
@@ -29,11 +32,11 @@ use allod_protocol::{
     model::{
         codec::Coded,
         refusal::Refusal,
-        relay::{NamedBy, RelayAccess, RelayUrl},
+        relay::{NamedBy, Proxy, RelayAccess, RelayUrl},
     },
     operations::relocation::{Departure, Mark, MarkKey, MoveCode, MoveKey, Relocate, Stage, Way},
     peer::relays::ManageRelays,
-    step::command::{self, PeerState},
+    step::command::{self, Answer, Command, PeerState},
 };
 use serde::{Deserialize, Serialize};
 use tokio::sync::Notify;
@@ -49,8 +52,6 @@ const LOOK_EVERY_MIN: Duration = Duration::from_secs(1);
 const LOOK_EVERY_MAX: Duration = Duration::from_secs(10);
 /// An open screen gets this long to say that the home has moved, before its node stops.
 const FAREWELL: Duration = Duration::from_secs(2);
-/// The first copy leaves this much of the relay's limit free, so that later revocations fit.
-const HEADROOM_BYTES: usize = 64 << 10;
 /// How many peers are asked for a relay to propose.
 const PEERS_SCANNED_MAX: usize = 64;
 /// The longest pause between two attempts to cancel an abandoned move.
@@ -67,6 +68,11 @@ pub trait Device: Sync {
 
     /// Whether the owner has written down her 24 words.
     fn has_words(&self) -> bool;
+
+    /// What the copy carries beside the rows. A phone has nothing of the kind.
+    fn carried_settings(&self, _: &Api) -> Reply<CarriedSettings> {
+        Ok(CarriedSettings::default())
+    }
 
     /// Ends the engine with all its connections, and opens it again.
     fn restart<'a>(&self, api: &'a Api) -> BoxFuture<'a, Reply<()>>;
@@ -115,6 +121,7 @@ async fn show_relocation(api: Api, _: ShowRelocation) -> Reply<RelocationJson> {
         state: RelocationState::Off.into(),
         relay: None,
         code: None,
+        proxy: None,
         key: None,
         repeat: Vec::new(),
     };
@@ -135,13 +142,15 @@ async fn show_relocation(api: Api, _: ShowRelocation) -> Reply<RelocationJson> {
         (Stage::Erasing, _) => RelocationState::Erasing,
     };
     answer.state = state.into();
-    answer.repeat = departure.missed_revocations();
+    answer.repeat = departure.peers_to_repeat();
 
-    match &departure.way {
+    match departure.way {
         Way::Relay(code) => {
             answer.relay = Some(code.relay().to_string());
             if departure.stage == Stage::Offered {
-                answer.code = Some(code.to_text().to_string());
+                let proxy = proxy_of(&api, code.relay()).await?;
+                answer.proxy = proxy.as_ref().map(|proxy| proxy.address().to_owned());
+                answer.code = Some(code.through(proxy).to_text().to_string());
             }
         }
         Way::File(key) => answer.key = Some(key.fingerprint()),
@@ -250,6 +259,43 @@ async fn cancel_relocation(api: Api, request: CancelRelocation) -> Reply<Relocat
     show_relocation(api, ShowRelocation::new()).await
 }
 
+/// Runs a command that takes something back. A retired home cancels its move first. Returns the
+/// answer, and whether a move was cancelled for it.
+///
+/// # Errors
+/// As the command. `Refusal::HasMoved` or `NodeRefusal::RelocationNotCancelled` if the new device
+/// runs, or may run. Nothing is taken back then.
+pub async fn take_back<C: Command>(
+    api: &Api,
+    command: impl Fn() -> C + Send + Sync + 'static,
+) -> Reply<(Answer<C::Output>, bool)> {
+    match api.run(command()).await {
+        // An employee can't cancel a move.
+        Err(failure) if failure == Refusal::Moving {}.into() && api.login().is_none() => {}
+        answer => return Ok((answer?, false)),
+    }
+
+    // Once the move is cancelled, the revocation follows even if its caller has left.
+    api.run_to_completion(|api| async move {
+        cancel_to_take_back(&api).await?;
+        Ok((api.run(command()).await?, true))
+    })
+    .await
+}
+
+async fn cancel_to_take_back(api: &Api) -> Reply<()> {
+    let progress = api.state::<Progress>();
+    let _guard = progress.lock.lock().await;
+    match cancel(api, Confirmation::Relay).await {
+        Ok(()) => Ok(()),
+        // Another request has cancelled it meanwhile.
+        Err(failure) if failure == Refusal::NotMoving {}.into() => Ok(()),
+        Err(failure) if failure == Refusal::HasMoved {}.into() => Err(failure),
+        // The cause is left to `device move`, since its advice is to cancel by force.
+        Err(_) => Err(NodeRefusal::RelocationNotCancelled {}.into()),
+    }
+}
+
 /// Ends the retirement, unless a new home may run. The caller holds [`Progress::lock`].
 async fn cancel(api: &Api, confirmation: Confirmation) -> Reply<()> {
     let departure = load(api).await?;
@@ -258,13 +304,14 @@ async fn cancel(api: &Api, confirmation: Confirmation) -> Reply<()> {
         (Way::File(_), Stage::Offered) if confirmation == Confirmation::Relay => {
             return Err(NodeRefusal::RelocationByFile {}.into());
         }
-        _ => return resume(api).await,
+        (Way::File(_), Stage::Offered) => return resume(api, Relocate::CancelByForce).await,
+        _ => return resume(api, Relocate::Cancel).await,
     };
 
     let relay = code.relay().clone();
     let key = code.mark_key();
     let refusal = match put_cancelled_mark(api, &relay, &key).await {
-        Ok(Content::Marked(Mark::Cancelled)) => return resume(api).await,
+        Ok(Content::Marked(Mark::Cancelled)) => return resume(api, Relocate::Cancel).await,
         Ok(Content::Marked(Mark::Arrived { copy, .. })) => {
             api.run(Relocate::Arrive(copy)).await?;
             return Err(Refusal::HasMoved {}.into());
@@ -276,7 +323,7 @@ async fn cancel(api: &Api, confirmation: Confirmation) -> Reply<()> {
         return Err(refusal);
     }
 
-    resume(api).await?;
+    resume(api, Relocate::CancelByForce).await?;
     api.change_row(move |row: &mut Abandoned| row.0.push((relay, key)))
         .await?;
     api.state::<Progress>().abandoned.notify_one();
@@ -331,8 +378,8 @@ fn undecided(relay: &RelayUrl) -> Failure {
     NodeRefusal::RelocationUndecided { relay }.into()
 }
 
-async fn resume(api: &Api) -> Reply<()> {
-    api.run(Relocate::Cancel).await?;
+async fn resume(api: &Api, cancellation: Relocate) -> Reply<()> {
+    api.run(cancellation).await?;
     device(api).restart(api).await
 }
 
@@ -376,8 +423,7 @@ where
     }
 
     api.run(Relocate::Offer).await?;
-    let (_, written) = write_copy(api, out).await?;
-    Ok(written)
+    write_copy(api, out).await
 }
 
 /// Follows the move at its relay, and erases the home when it is over. It also cancels abandoned
@@ -443,7 +489,7 @@ async fn follow(api: &Api) -> Reply<()> {
             return api.run(Relocate::Arrive(copy)).await.map(drop);
         }
         // Our own cancellation was interrupted.
-        Content::Marked(Mark::Cancelled) => return resume(api).await,
+        Content::Marked(Mark::Cancelled) => return resume(api, Relocate::Cancel).await,
         Content::Copy(number) if number <= departure.copy => number,
         Content::Empty if departure.stage == Stage::Sealing => 0,
         // The relay may have lost a mark. Sending the copy again would let a second home run.
@@ -451,30 +497,24 @@ async fn follow(api: &Api) -> Reply<()> {
             return Err(undecided(code.relay()));
         }
     };
+    if departure.stage == Stage::Offered {
+        return Ok(());
+    }
 
     if stored < departure.copy {
-        let max_bytes = match departure.stage {
-            Stage::Sealing => BACKUP_MAX_BYTES - HEADROOM_BYTES,
-            _ => BACKUP_MAX_BYTES,
-        };
-        let (number, copy) = seal_within(api, max_bytes).await?;
-        // If a new home has won meanwhile, the next look finds its mark.
-        let swap = slot.put_copy(stored, number, copy).await?;
-        if swap == Swap::Lost && departure.stage == Stage::Sealing {
+        let copy = seal_for_relay(api).await?;
+        if slot.put_copy(stored, departure.copy, copy).await? == Swap::Lost {
             return Err(undecided(code.relay()));
         }
     }
-    if departure.stage == Stage::Sealing {
-        api.run(Relocate::Offer).await?;
-    }
-    Ok(())
+    api.run(Relocate::Offer).await.map(drop)
 }
 
-/// Seals a copy of at most `max_bytes`, and returns it with its number.
-async fn seal_within(api: &Api, max_bytes: usize) -> Reply<(u64, Vec<u8>)> {
+/// Seals a copy that a relay accepts.
+async fn seal_for_relay(api: &Api) -> Reply<Vec<u8>> {
     // A cursor over a slice refuses to grow, so a large home is not read to its end.
-    let buffer = io::Cursor::new(vec![0; max_bytes].into_boxed_slice());
-    let (number, written) = write_copy(api, buffer).await?;
+    let buffer = io::Cursor::new(vec![0; BACKUP_MAX_BYTES].into_boxed_slice());
+    let written = write_copy(api, buffer).await?;
     let buffer = written.map_err(|_| NodeRefusal::RelocationTooLarge {
         mib: BACKUP_MAX_BYTES as u64 >> 20,
     })?;
@@ -482,11 +522,11 @@ async fn seal_within(api: &Api, max_bytes: usize) -> Reply<(u64, Vec<u8>)> {
     let length = usize::try_from(buffer.position()).expect("it is within the buffer");
     let mut copy = buffer.into_inner().into_vec();
     copy.truncate(length);
-    Ok((number, copy))
+    Ok(copy)
 }
 
-/// Writes a copy in one step of the engine, so that it is of one moment. Returns its number.
-async fn write_copy<W>(api: &Api, out: W) -> Reply<(u64, io::Result<W>)>
+/// Writes a copy in one step of the engine, so that it is of one moment.
+async fn write_copy<W>(api: &Api, out: W) -> Reply<io::Result<W>>
 where
     W: Write + Send + Sync + 'static,
 {
@@ -494,11 +534,12 @@ where
         created_at: api.now(),
         ..api.host.about.clone()
     };
+    let settings = device(api).carried_settings(api)?;
     api.step(move |tx| {
         let departure = Departure::load(tx)?;
-        match copy::write(out, &departure, &about, tx.snapshot(), tx.rng) {
-            Ok(out) => Ok((departure.copy, Ok(out))),
-            Err(WriteError::File(error)) => Ok((departure.copy, Err(error))),
+        match copy::write(out, &departure, (&about, &settings), tx.snapshot(), tx.rng) {
+            Ok(out) => Ok(Ok(out)),
+            Err(WriteError::File(error)) => Ok(Err(error)),
             Err(WriteError::Store(fault)) => Err(fault.into()),
         }
     })
@@ -510,16 +551,20 @@ async fn load(api: &Api) -> Reply<Departure> {
     Ok(departure.ok_or(Refusal::NotMoving {})?)
 }
 
-/// The client for the relay that the owner chose, with its proxy if it is one of ours.
+/// The client for the relay that the owner chose.
 async fn client_for(api: &Api, relay: &RelayUrl) -> Reply<RelayClient> {
-    let own_relays = api.output(ManageRelays::List).await?;
-    let own_relay = own_relays.into_iter().find(|own| own.url == *relay);
+    let proxy = proxy_of(api, relay).await?;
     Ok(api.relays().get(&RelayAccess {
         url: relay.clone(),
-        named_by: NamedBy::Us {
-            proxy: own_relay.and_then(|own| own.proxy),
-        },
+        named_by: NamedBy::Us { proxy },
     }))
+}
+
+/// The proxy of this relay, if it is one of ours and has one.
+async fn proxy_of(api: &Api, relay: &RelayUrl) -> Reply<Option<Proxy>> {
+    let own_relays = api.output(ManageRelays::List).await?;
+    let own_relay = own_relays.into_iter().find(|own| own.url == *relay);
+    Ok(own_relay.and_then(|own| own.proxy))
 }
 
 /// Refuses an employee's login, whatever its role, since a code takes the whole company.

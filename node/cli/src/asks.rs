@@ -19,6 +19,7 @@ use allod_protocol::{
         limits::{AGENT_GRANT_DURATION, AGENT_GRANT_DURATION_MAX},
         refusal::{Code, Refusal},
     },
+    sharing::grant::check_lease,
     step::command::AskState,
 };
 use allod_text::time_text;
@@ -58,6 +59,8 @@ pub struct AskArgs {
     peer: Option<String>,
     #[command(flatten)]
     request: Option<NewAskArgs>,
+    #[arg(long, value_name = "DURATION")]
+    lease: Option<String>,
 }
 
 #[derive(Subcommand)]
@@ -118,11 +121,14 @@ impl NewAskArgs {
 }
 
 pub async fn ask(session: &Session, args: AskArgs) -> CliResult {
+    let lease = formatting::parse_duration_option("--lease", args.lease.as_deref())?;
     let request = match (args.action, args.peer.zip(args.request)) {
         (Some(AskAction::Everybody(args)), _) => {
             return everybody::ask_everybody(session, *args).await;
         }
-        (None, Some((peer, args))) => args.into_request(peer)?,
+        (None, Some((peer, args))) => args
+            .into_request(peer)?
+            .lease_s(lease.map(|lease| lease.as_secs())),
         (None, None) => {
             return Err(CliError::usage(msg!(
                 "cli-no-verb",
@@ -225,6 +231,7 @@ fn detail_row(ask: &AskJson) -> Row {
         "column-benefit" => ask.benefit,
         "column-mode" => translate_word(&ask.mode, mode_id),
         "column-until" => format_end_time(&ask.until),
+        "ask-lease" => ask.lease_s.map(|lease_s| translate(msg!("ask-lease-days", days = lease_s / 86_400))),
         "column-at" => ask.at,
         "column-state" => translate_word(&ask.state, state_id),
         "column-declined-because" => ask.declined_because,
@@ -428,6 +435,8 @@ pub struct AnswerArgs {
     until: UntilArg,
     #[arg(long, value_parser = formatting::MODES)]
     mode: Option<String>,
+    #[arg(long, value_name = "DURATION")]
+    lease: Option<String>,
     #[arg(long, value_name = "REF")]
     terms: Option<String>,
     #[arg(long, value_name = "RECORD")]
@@ -440,13 +449,16 @@ pub struct AnswerArgs {
 pub async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
     let consent = args.consent;
     let until = args.until.parse_future()?;
+    let lease = formatting::parse_duration_option("--lease", args.lease.as_deref())?;
+    check_lease(lease)?;
+    let lease_s = lease.map(|lease| lease.as_secs());
     let request = ShowAsk::new(&args.ask)
         .only(&args.only)
         .address(args.address.as_deref());
     let detail = session.call(&request).await?;
 
-    // An ask that has ended is refused before any question.
-    if detail.ask.state != AskState::Open {
+    // An ask that has ended is refused before any question, unless this adds what was left out.
+    if detail.ask.state != AskState::Open && detail.chosen.is_empty() {
         return Err(Refusal::AskIsOver {
             id: detail.ask.ask,
             state: detail.ask.state.to_string(),
@@ -543,6 +555,17 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
             identity: &identity,
         };
         grants::preview_grant(recipient, &values, &ask.purpose, end, mode, consent)?;
+        if let Some(proposed_s) = ask.lease_s
+            && lease_s.is_none()
+            && ask.order.is_none()
+            && mode.known().is_some_and(|mode| mode.is_leased())
+        {
+            eprint_message(msg!(
+                "answer-proposed-lease",
+                peer = &peer,
+                days = proposed_s / 86_400
+            ));
+        }
     }
 
     let mode = args
@@ -556,14 +579,55 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
     let ending = grants::older::offer_to_end(session, older, consent).await?;
 
     consent.confirm(msg!("grant-ask", peer)).await?;
+    let is_blanket_yes = consent.yes && args.only.is_empty();
+    let conditions = format_conditions(&args);
     let request = AnswerAsk::new(args.ask)
         .only(chosen)
         .until(until)
         .mode(args.mode.as_deref().map(Word::parse))
+        .lease_s(lease_s)
         .terms(args.terms)
         .address(args.address)
         .end(ending);
-    grants::print_granted(session.call_or_print_json(request).await?)
+    let granted = session.call_or_print_json(request).await?;
+    let left_out = granted.left_out.clone();
+    grants::print_granted(granted)?;
+
+    // An order has only one loan.
+    if is_blanket_yes && ask.order.is_none() {
+        suggest_adding(&ask, &as_strs(&left_out), &conditions)?;
+    }
+    Ok(())
+}
+
+/// The options of an answer that a further answer must repeat, to lend on the same conditions.
+fn format_conditions(args: &AnswerArgs) -> Vec<String> {
+    let options = [
+        ("--until", &args.until.until),
+        ("--mode", &args.mode),
+        ("--lease", &args.lease),
+        ("--terms", &args.terms),
+    ];
+    options
+        .into_iter()
+        .filter_map(|(name, value)| Some(format!("{name} {}", for_shell(value.as_ref()?))))
+        .collect()
+}
+
+/// Prints the command that lends the required selectors which an answer has `left_out`.
+pub fn suggest_adding(ask: &AskJson, left_out: &[&str], conditions: &[String]) -> CliResult {
+    if left_out.is_empty() {
+        return Ok(());
+    }
+
+    let only = format_only_options(left_out);
+    print_message(msg!(
+        "answer-add-left-out",
+        peer = &ask.peer,
+        ask = &ask.ask,
+        selectors = left_out.join(", "),
+        options = [&only].into_iter().chain(conditions).join(" ")
+    ))
 }
 
 /// Fails if one of the `chosen` fields is among those without a value. The error says how to set
@@ -684,7 +748,15 @@ async fn choose_selectors(detail: &AskDetailJson, args: &AnswerArgs) -> CliResul
         return ask_for_selectors(detail, args.consent).await;
     }
 
-    for item in detail.ask.selectors.iter().filter(|item| item.delicate) {
+    let ask = &detail.ask;
+    if !requested_selectors(ask).any(|selector| is_preselected(ask, selector)) {
+        let selectors = requested_selectors(ask).join(", ");
+        let message = msg!("node-nothing-by-default", ask = &ask.ask, selectors);
+        return Err(CliError::usage(message));
+    }
+
+    let required = ask.selectors.iter().filter(|item| item.required);
+    for item in required.filter(|item| item.delicate) {
         eprint_unless_json(msg!("answer-delicate-left-out", selector = &item.selector));
     }
     Ok(detail.chosen.clone())

@@ -126,13 +126,13 @@ async fn enable_relay_backup(session: &Session, url: &str, consent: Consent) -> 
     print_message(msg!("relay-backup-restore-how", relay = relay.as_str()))
 }
 
-fn print_relay_backup(backup: &RelayBackupJson) -> CliResult {
+/// Prints how the backup at a relay stands, and what it lacks.
+pub fn print_relay_backup(backup: &RelayBackupJson) -> CliResult {
     if backup.relay.is_some() || backup.deleting.is_empty() {
-        print_message(msg!(
-            backup.message_id(),
-            relay = backup.relay.as_text(),
-            kept = u64::from(backup.last.is_some())
-        ))?;
+        print_message(msg!(backup.message_id(), relay = backup.relay.as_text()))?;
+    }
+    if let Some(at) = backup.outgrown_at() {
+        print_message(msg!("relay-backup-stays", day = at.0))?;
     }
 
     for relay in &backup.also {
@@ -143,6 +143,10 @@ fn print_relay_backup(backup: &RelayBackupJson) -> CliResult {
             "relay-backup-shortened",
             peers = backup.shortened.join(", ")
         ))?;
+    }
+    if !backup.files_left_out.is_empty() {
+        let files = backup.files_left_out.join(", ");
+        print_message(msg!("relay-backup-without-files", files))?;
     }
     for relay in &backup.deleting {
         print_message(msg!("relay-backup-deleting", relay))?;

@@ -15,7 +15,7 @@ use crate::{
     terminal::{
         CliError, CliResult, Consent, Session,
         arguments::PagingArgs,
-        formatting::describe_selectors,
+        formatting::{describe_selectors, print_with_hint},
         prompt,
         screen::{print, print_message, print_next_page_hint, translate},
     },
@@ -55,6 +55,9 @@ pub async fn devices(session: &Session, action: Action) -> CliResult {
             let requested = session
                 .call_or_print_json(RevokeOnDevice { grant: id })
                 .await?;
+            if requested.move_cancelled {
+                print_with_hint("relocation-cancelled-for")?;
+            }
             print_message(msg!(requested.message_id(), peer = &requested.device))
         }
         Action::List(page) => {

@@ -639,8 +639,15 @@ pub fn print_revocation_status(
     }
 
     print_message(progress.revocation_message(&status.peer))?;
-    if progress.delivery < Delivery::Delivered && !until.is_empty() {
+    if progress.delivery >= Delivery::Delivered {
+        return Ok(());
+    }
+
+    let is_copy = |grant: &allod_api::RevokedGrantJson| grant.mode.known().is_some_and(Mode::is_leased);
+    if !until.is_empty() {
         print_message(msg!("revoke-readable", peer = &status.peer, until))?;
+    } else if revoked.is_some_and(|answer| answer.revoked.iter().any(is_copy)) {
+        print_message(msg!("revoke-no-date", peer = &status.peer))?;
     }
     Ok(())
 }

@@ -17,7 +17,7 @@ use allod_client::ClientError;
 use allod_core::{computer::blocking, own_name::derive_node_name};
 use allod_home::{
     InitOptions,
-    doctor::{examine_defences, examine_offline},
+    doctor::{check_synced, examine_defences, examine_offline},
     revocation_mark,
 };
 use allod_messages::{Facts, Message, doctor::report};
@@ -103,7 +103,16 @@ pub async fn init(session: &Session, args: InitArgs) -> CliResult {
         print_new_home(created, args.kind, &home, phrase_intro)
             .and_then(|()| require_stdout_open())
             .map_err(|_| CliError::failed(Code::Failed, msg!("cli-phrase-unseen", home = &home)))
-    })
+    })?;
+
+    for check in &report(check_synced(&session.home)).checks {
+        if is_json() {
+            eprint_message(msg!(check.id, ..Facts::from_map(&check.facts)));
+        } else {
+            print_check(check)?;
+        }
+    }
+    Ok(())
 }
 
 /// Asks for the name that peers will see. Without a terminal, uses `$USER`.

@@ -153,6 +153,10 @@ pub async fn forget(session: &Session, args: ForgetArgs) -> CliResult {
 
     consent.confirm(msg!("forget-ask", peer)).await?;
     let answer = session.call_or_print_json(ForgetPeer::new(peer)).await?;
+    if answer.move_cancelled {
+        print_with_hint("relocation-cancelled-for")?;
+    }
+
     let revoked = answer.revoked.len();
     print_message(msg!("forget-done", count = revoked, peer))?;
     print_lines(crate::recipients::describe_for_grant(

@@ -2,7 +2,8 @@
 //! certificate, and tests it.
 //!
 //! A first installation that gets no certificate is undone, since a home keeps its name for good
-//! and that may be mistyped. A later one keeps the operator's options.
+//! and that may be mistyped. A later one keeps the operator's options. It changes the authority
+//! if it names one, and changes it back if that gives no certificate.
 
 use std::{
     fs, io,
@@ -41,7 +42,7 @@ const ANSWER_MAX_BYTES: u64 = 64 * 1_024;
 #[derive(Args)]
 pub struct InstallArgs {
     name: String,
-    #[arg(long, value_name = "URL")]
+    #[arg(long, value_name = "URL", num_args = 0..=1, default_missing_value = LETS_ENCRYPT)]
     acme: Option<String>,
     #[command(flatten)]
     consent: Consent,
@@ -64,10 +65,23 @@ pub async fn install(args: InstallArgs) -> CliResult {
         return Err(CliError::failed(Code::Failed, message));
     }
 
+    let question = msg!("relay-install-ask", name = url.host(), authority);
     match fs::read_to_string(RELAY.options_file) {
-        Ok(options) => restart(&url, &options).await?,
+        Ok(options) => {
+            require_same_name(&url, &options)?;
+            let former = find_directory(&options);
+            if args.acme.is_none() || former == Some(directory) {
+                start(&url, former).await?;
+            } else {
+                let changed = with_directory(&options, directory).ok_or_else(|| {
+                    let message = msg!("relay-install-own-options", file = RELAY.options_file);
+                    CliError::failed(Code::Conflict, message)
+                })?;
+                args.consent.confirm(question).await?;
+                change_options(&url, &options, &changed).await?;
+            }
+        }
         Err(error) if error.kind() == io::ErrorKind::NotFound => {
-            let question = msg!("relay-install-ask", name = url.host(), authority);
             args.consent.confirm(question).await?;
             start_first(&url, directory).await?;
         }
@@ -108,14 +122,13 @@ async fn start_first(url: &RelayUrl, directory: &str) -> CliResult {
     let had_home = Path::new(RELAY.home).exists();
     let has_ipv6 = TcpListener::bind((Ipv6Addr::UNSPECIFIED, 0)).is_ok();
     let options = write_options(url, directory, has_ipv6);
-    let path = Path::new(RELAY.options_file);
-    replace_file(path, options.as_bytes()).map_err(|error| Failure::io(path, &error))?;
+    save_options(&options)?;
 
-    let outcome = start(url, true).await;
+    let outcome = start(url, Some(directory)).await;
     if outcome.is_err() {
         // The error that counts is the first one.
         let _ = RELAY.disable_and_stop();
-        let _ = fs::remove_file(path);
+        let _ = fs::remove_file(RELAY.options_file);
         if !had_home {
             let _ = fs::remove_dir_all(RELAY.home);
         }
@@ -123,13 +136,65 @@ async fn start_first(url: &RelayUrl, directory: &str) -> CliResult {
     outcome
 }
 
-async fn restart(url: &RelayUrl, options: &str) -> CliResult {
-    let words = Vec::from_iter(options.split(['"', '=', ' ', '\n']));
-    if !words.contains(&url.as_str()) {
-        let message = msg!("relay-install-other", file = RELAY.options_file);
-        return Err(CliError::failed(Code::Conflict, message));
+/// Starts the relay with other options, or else again with the former ones.
+async fn change_options(url: &RelayUrl, former: &str, changed: &str) -> CliResult {
+    save_options(changed)?;
+    let outcome = start(url, find_directory(changed)).await;
+    if outcome.is_err() {
+        // The error that counts is the first one.
+        let _ = save_options(former);
+        let _ = RELAY.enable_and_restart();
     }
-    start(url, words.contains(&"--acme")).await
+    outcome
+}
+
+fn save_options(options: &str) -> CliResult {
+    let path = Path::new(RELAY.options_file);
+    Ok(replace_file(path, options.as_bytes()).map_err(|error| Failure::io(path, &error))?)
+}
+
+fn require_same_name(url: &RelayUrl, options: &str) -> CliResult {
+    if words_of(options).any(|word| word == url.as_str()) {
+        return Ok(());
+    }
+    let message = msg!("relay-install-other", file = RELAY.options_file);
+    Err(CliError::failed(Code::Conflict, message))
+}
+
+/// The words in a file of options, outside its comments.
+fn words_of(options: &str) -> impl Iterator<Item = &str> {
+    options
+        .lines()
+        .filter(|line| !line.trim_start().starts_with('#'))
+        .flat_map(|line| line.split(['"', '\'', '=', ' ', '\t', '\\']))
+        .filter(|word| !word.is_empty())
+}
+
+/// The ACME directory that these options name, if the relay orders its certificate.
+fn find_directory(options: &str) -> Option<&str> {
+    let mut words = words_of(options).skip_while(|word| *word != "--acme");
+    words.next()?;
+    Some(
+        words
+            .next()
+            .filter(|word| word.starts_with("https:"))
+            .unwrap_or(LETS_ENCRYPT),
+    )
+}
+
+/// The same options with another ACME directory. `None` if they order no certificate.
+fn with_directory(options: &str, directory: &str) -> Option<String> {
+    let former = find_directory(options)?;
+    let change = |line: &str| {
+        if line.trim_start().starts_with('#') {
+            line.to_owned()
+        } else if words_of(options).any(|word| word == former) {
+            line.replacen(former, directory, 1)
+        } else {
+            line.replacen("--acme", &format!("--acme {directory}"), 1)
+        }
+    };
+    Some(options.split_inclusive('\n').map(change).collect())
 }
 
 fn write_options(url: &RelayUrl, directory: &str, has_ipv6: bool) -> String {
@@ -140,20 +205,21 @@ fn write_options(url: &RelayUrl, directory: &str, has_ipv6: bool) -> String {
     )
 }
 
-async fn start(url: &RelayUrl, orders_certificate: bool) -> CliResult {
+/// Starts the service, and waits for a certificate from `directory` if there is one.
+async fn start(url: &RelayUrl, directory: Option<&str>) -> CliResult {
     if RELAY.enable_and_restart().is_err() {
         let why = RELAY.last_error_lines();
         let message = msg!("relay-install-not-started", why);
         return Err(CliError::failed(Code::Failed, message));
     }
-    if !orders_certificate {
+    let Some(directory) = directory else {
         return Ok(());
-    }
+    };
 
     eprint_unless_json("relay-install-waiting");
     let home = Path::new(RELAY.home);
     let deadline = Instant::now() + CERTIFICATE_WAIT;
-    while !has_certificate(home) {
+    while !has_certificate(home, directory) {
         if let Some(why) = certificate_problem(home) {
             let message = msg!("relay-install-no-certificate", name = url.host(), why);
             return Err(CliError::failed(Code::Failed, message));
@@ -185,6 +251,38 @@ async fn test(url: &RelayUrl) -> CliResult {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn another_authority_replaces_the_former_and_all_other_options_stay() {
+        const OTHER: &str = "https://ca.example/dir";
+        let file = |options: &str| {
+            format!(
+                "# Without --acme, name a certificate.\nOPTIONS=\"--url https://a.example {options}\"\n"
+            )
+        };
+        for (before, directory, after) in [
+            (
+                "--acme https://trial.example/d",
+                "https://trial.example/d",
+                format!("--acme {OTHER}"),
+            ),
+            (
+                "--acme=https://trial.example/d -v",
+                "https://trial.example/d",
+                format!("--acme={OTHER} -v"),
+            ),
+            (
+                "--acme --market",
+                LETS_ENCRYPT,
+                format!("--acme {OTHER} --market"),
+            ),
+            ("--acme", LETS_ENCRYPT, format!("--acme {OTHER}")),
+        ] {
+            assert_eq!(find_directory(&file(before)), Some(directory));
+            assert_eq!(with_directory(&file(before), OTHER), Some(file(&after)));
+        }
+        assert_eq!(with_directory(&file("--tls-cert own.pem"), OTHER), None);
+    }
 
     #[test]
     fn only_a_plain_name_and_a_plain_directory_reach_the_settings() {

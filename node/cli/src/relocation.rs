@@ -219,7 +219,7 @@ fn print_state(relocation: &RelocationJson) -> CliResult {
         Some(RelocationState::Preparing) => print_with_hint("relocation-state-preparing"),
         Some(RelocationState::Waiting) => print_message("relocation-state-waiting"),
         Some(RelocationState::Unreachable) => {
-            print_message(msg!("relocation-state-unreachable", relay))
+            print_with_hint(msg!("relocation-state-silent", relay))
         }
         Some(RelocationState::Unconfirmed) => {
             return print_with_hint(msg!("node-relocation-undecided", relay));
@@ -232,6 +232,9 @@ fn print_state(relocation: &RelocationJson) -> CliResult {
     if let Some(code) = &relocation.code {
         let caption = format!("\n{code}\n\n{}\n", translate("relocation-code-how"));
         QrOutput::create(code, None, None)?.print(caption, "relocation-code-not-drawn")?;
+    }
+    if let Some(proxy) = &relocation.proxy {
+        print_message(msg!("relocation-proxy", proxy))?;
     }
     if let Some(repeats) = describe_repeats(relocation) {
         crate::terminal::screen::print(&repeats)?;

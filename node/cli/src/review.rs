@@ -24,12 +24,15 @@ pub async fn review(session: &Session, args: ReviewArgs) -> CliResult {
     };
     let pending = session.call_or_print_json(request).await?;
     print_missing_secrets(&pending)?;
+    for relay in &pending.relays_with_old_codes {
+        print_with_hint(msg!("review-old-codes", relay = relay))?;
+    }
     if !pending.is_empty() {
         print_pending(&pending)?;
         if !pending.codes.is_empty() {
             print_printed_codes_advice(session).await?;
         }
-    } else if pending.missing_secrets.is_empty() {
+    } else if pending.missing_secrets.is_empty() && pending.relays_with_old_codes.is_empty() {
         print_message("review-none")?;
     }
 

@@ -7,7 +7,8 @@ use std::path::PathBuf;
 use allod_api::{
     ADDRESS_PATH, AddLetterStep, AnswerRight, ErrorId, ExplanationJson, ListRights, OrText,
     OutcomeWord, PreviewRectification, RequestDirection, RequestJson, RequestRight, RequestState,
-    RightWord, SentRequestJson, ShowCompany, ShowPeer, ShowRight, StepKind, WithdrawRight,
+    RightWord, SentRequestJson, ShowBackups, ShowCompany, ShowPeer, ShowRight, StepKind,
+    WithdrawRight,
 };
 use allod_messages::{Facts, plain};
 use allod_protocol::step::command::{DeliveryObstacle, PeerState};
@@ -143,7 +144,17 @@ async fn answer_request(session: &Session, args: AnswerArgs) -> CliResult {
     } else {
         "rights-answered"
     };
-    print_sent(&session.call_raw(answer).await?, success)
+    let sent = session.call_raw(answer).await?;
+    print_sent(&sent, success)?;
+
+    if has_effects && !is_json() && sent["right"] == serde_json::json!(RightWord::Erase) {
+        // Only a later backup lets a restore repeat the erasure.
+        let backups = session.call(ShowBackups::new()).await;
+        if backups.is_ok_and(|backups| backups.folder.is_none() && backups.last.is_some()) {
+            print_message("erasure-make-backup")?;
+        }
+    }
+    Ok(())
 }
 
 /// Prints the message `done`, the effects of what was sent, and whether it was delivered.

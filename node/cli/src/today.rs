@@ -202,8 +202,13 @@ fn print_statements(today: &TodayJson) -> CliResult<bool> {
 /// Says why automatic backups fail. Returns whether they do.
 async fn print_backup_problem(session: &Session) -> CliResult<bool> {
     let backups = session.call(ShowBackups::new()).await?;
+    let failing_at_relay = backups.relay.as_ref().filter(|backup| !backup.is_healthy());
+    if let Some(backup) = failing_at_relay {
+        crate::daily_backups::print_relay_backup(backup)?;
+    }
+
     let (Some(why), Some(folder)) = (&backups.problem, &backups.folder) else {
-        return Ok(false);
+        return Ok(failing_at_relay.is_some());
     };
     print_message(msg!("node-backup-folder", why, folder))?;
     Ok(true)

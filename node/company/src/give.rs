@@ -23,6 +23,7 @@ use allod_protocol::{
         schema::Schema,
         value::Type,
     },
+    peer::subject::RejectSelfChosenName,
     step::command::{self, DeliveryStatus, Input, SetItem},
 };
 use axum::http::HeaderMap;
@@ -37,6 +38,7 @@ pub fn routes() -> Routes {
 }
 
 async fn send_invoice(api: Api, request: SendInvoice) -> Reply<GivenJson> {
+    api.run(RejectSelfChosenName(request.name.clone())).await?;
     let deliveries = give_invoice(&api, request.name.into(), &request.body).await?;
     Ok(GivenJson {
         deliveries: deliveries_json(deliveries),
@@ -161,6 +163,7 @@ async fn give_to_peer(api: Api, headers: HeaderMap, request: GiveToPeer) -> Repl
         record,
         fields,
     } = request;
+    api.run(RejectSelfChosenName(name.clone())).await?;
     let deliveries = give_fields(&api, name.into(), &record, fields, language_of(&headers)).await?;
     Ok(GivenJson {
         deliveries: deliveries_json(deliveries),

@@ -175,8 +175,8 @@ async fn addresses_to_publish(api: &Api, own_addresses: &[String]) -> Reply<List
     let [_, .., last] = &members[..] else {
         return Ok(ListedAddresses {
             addresses: usable_addresses(own_addresses),
-            shards: Vec::new(),
             counter: api.output(ListCounterMailboxes).await?,
+            ..ListedAddresses::default()
         });
     };
 
@@ -189,7 +189,7 @@ async fn addresses_to_publish(api: &Api, own_addresses: &[String]) -> Reply<List
     Ok(ListedAddresses {
         addresses: usable_addresses(&shard_addresses::interleave_addresses(&members)),
         shards,
-        counter: Vec::new(),
+        ..ListedAddresses::default()
     })
 }
 

@@ -69,8 +69,8 @@ async fn review_json(api: &Api, pending: PendingReview) -> Reply<ReviewJson> {
     })
 }
 
-/// The lines in `doctor` for what waits after a restore: one for the review, and one for each
-/// secret that is missing.
+/// The lines in `doctor` for what waits after a restore: one for the review, one for each secret
+/// that is missing, and one for each relay that still has the old codes.
 pub async fn check_review(api: &Api) -> Vec<Check> {
     let Ok(pending) = api.output(List).await.map(ReviewJson::from) else {
         return Vec::new();
@@ -82,6 +82,9 @@ pub async fn check_review(api: &Api) -> Vec<Check> {
     }
     for secret in pending.missing_secrets {
         checks.push(Check::problem("review", secret.message_id()).with_text("name", secret.name));
+    }
+    for relay in pending.relays_with_old_codes {
+        checks.push(Check::problem("review", "review-old-codes").with_text("relay", relay));
     }
     checks
 }

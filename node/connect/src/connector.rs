@@ -2,10 +2,15 @@
 
 use std::{net::IpAddr, pin::pin, time::Duration};
 
+use futures::{
+    FutureExt,
+    future::{Either, select},
+};
 use tokio::time::{Instant, timeout, timeout_at};
 
 use crate::{
-    Cause, ConnectError, Route, Stream, attempt::Attempt, direct, failures, system_proxy, tls::Tls,
+    Cause, ConnectError, Proxy, Route, Stream, attempt::Attempt, direct, failures, system_proxy,
+    tls::Tls,
 };
 
 /// After this long, what holds an attempt up is recorded although the attempt goes on. A command
@@ -37,8 +42,8 @@ impl Connector {
         port: u16,
         timeout: Duration,
     ) -> Result<Stream, ConnectError> {
-        let attempt = Attempt::new(&self.route, &self.tls, host, port);
-        run_and_record(&attempt, timeout).await
+        let attempt = || Attempt::new(&self.route, &self.tls, host, port);
+        self.run(host, attempt, timeout).await
     }
 
     /// Like [`Self::connect`], but a path works only if the host proves its name by TLS.
@@ -51,8 +56,52 @@ impl Connector {
         port: u16,
         timeout: Duration,
     ) -> Result<Stream, ConnectError> {
-        let attempt = Attempt::new(&self.route, &self.tls, host, port).with_tls();
-        run_and_record(&attempt, timeout).await
+        let attempt = || Attempt::new(&self.route, &self.tls, host, port).with_tls();
+        self.run(host, attempt, timeout).await
+    }
+
+    /// Runs an attempt. On the system's route, a new SOCKS proxy ends it and its connection.
+    async fn run<'a>(
+        &self,
+        host: &str,
+        attempt: impl FnOnce() -> Attempt<'a>,
+        timeout: Duration,
+    ) -> Result<Stream, ConnectError> {
+        if !matches!(self.route, Route::System(_)) {
+            return run_and_record(&attempt(), timeout).await;
+        }
+
+        // The watch begins before the attempt chooses its paths, so that it misses no change.
+        let superseded = system_proxy::superseded(host).boxed();
+        let attempt = attempt();
+        match select(superseded, Box::pin(run_and_record(&attempt, timeout))).await {
+            Either::Left(_) => Err(ConnectError::new(Cause::Broken, "")),
+            Either::Right((stream, superseded)) => Ok(stream?.ending_with(superseded)),
+        }
+    }
+}
+
+/// Asks the system's SOCKS proxy whether it would serve us, and names no host to it. Returns its
+/// address, or `None` if there is no such proxy.
+pub async fn probe_socks(timeout: Duration) -> Option<Result<String, ConnectError>> {
+    Some(probe_proxy(&system_proxy::socks_url()?, timeout).await)
+}
+
+pub(crate) async fn probe_proxy(url: &str, within: Duration) -> Result<String, ConnectError> {
+    let proxy = Proxy::parse(url).ok_or_else(|| ConnectError::new(Cause::BadProxy, ""))?;
+    let greet = async {
+        let addresses = direct::resolve(proxy.host()).await;
+        let as_it_is = |stream| async move { Some(Stream::from(stream)) };
+        let stream = direct::connect(&addresses, proxy.port(), |_| (), as_it_is).await;
+        proxy.greet(stream.ok_or(Cause::ProxyUnreachable)?).await
+    };
+
+    match timeout(within, greet)
+        .await
+        .unwrap_or(Err(Cause::ProxyUnreachable))
+    {
+        Ok(()) => Ok(proxy.address()),
+        Err(cause) => Err(ConnectError::new(cause, proxy.address())),
     }
 }
 

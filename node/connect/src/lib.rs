@@ -32,7 +32,7 @@ mod tls;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::{
-    connector::{Connector, look_up},
+    connector::{Connector, look_up, probe_socks},
     proxy::Proxy,
     stream::Stream,
 };

@@ -94,6 +94,28 @@ impl Proxy {
         tunnel.map_err(|error| socks_cause(&error))
     }
 
+    /// Begins to speak SOCKS, as far as that goes without a host. Version 4 has no such beginning.
+    pub(crate) async fn greet(&self, mut stream: Stream) -> Result<(), Cause> {
+        if self.scheme().starts_with("socks4") {
+            return Ok(());
+        }
+
+        // The version, and the number and the list of our methods: 0 is none, and 2 a password.
+        let greeting: &[u8] = match self.0.raw_auth() {
+            Some(_) => &[5, 2, 0, 2],
+            None => &[5, 1, 0],
+        };
+        let broken = |_| Cause::ProxyUnreachable;
+        stream.write_all(greeting).await.map_err(broken)?;
+        let mut answer = [0; 2];
+        stream.read_exact(&mut answer).await.map_err(broken)?;
+        match answer {
+            [5, method] if greeting[2..].contains(&method) => Ok(()),
+            [5, _] => Err(Cause::ProxyLogin),
+            _ => Err(Cause::ProxyUnreachable),
+        }
+    }
+
     async fn tunnel_by_http(
         &self,
         mut stream: Stream,

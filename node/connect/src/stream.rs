@@ -4,9 +4,11 @@ use std::{
     fmt, io,
     net::SocketAddr,
     pin::Pin,
+    sync::Mutex,
     task::{Context, Poll, ready},
 };
 
+use futures::{FutureExt, future::BoxFuture};
 use hyper_util::client::legacy::connect::{Connected, Connection};
 use tokio::{
     io::{AsyncRead, AsyncWrite, ReadBuf},
@@ -32,27 +34,70 @@ impl Socket for TlsStream<Stream> {
 }
 
 /// An open connection. It has the I/O traits of tokio, and for libp2p those of `futures`.
-pub struct Stream(Box<dyn Socket>);
+pub struct Stream {
+    socket: Box<dyn Socket>,
+    end: End,
+}
+
+/// When a stream fails although its socket works.
+enum End {
+    Never,
+    /// The mutex is never locked, and only makes the stream `Sync`.
+    When(Mutex<BoxFuture<'static, ()>>),
+    Reached,
+}
 
 impl Stream {
+    fn new(socket: impl Socket + 'static) -> Self {
+        Self {
+            socket: Box::new(socket),
+            end: End::Never,
+        }
+    }
+
+    /// Makes all reads and writes fail once `end` has resolved, also those that wait.
+    pub(crate) fn ending_with(self, end: BoxFuture<'static, ()>) -> Self {
+        Self {
+            end: End::When(Mutex::new(end)),
+            ..self
+        }
+    }
+
+    /// The socket, unless the stream has ended.
+    fn open_socket(&mut self, context: &mut Context<'_>) -> io::Result<Pin<&mut Box<dyn Socket>>> {
+        let has_ended = match &mut self.end {
+            End::Never => false,
+            End::When(end) => match end.get_mut() {
+                Ok(end) => end.poll_unpin(context).is_ready(),
+                Err(_) => true,
+            },
+            End::Reached => true,
+        };
+        if has_ended {
+            self.end = End::Reached;
+            return Err(io::ErrorKind::ConnectionAborted.into());
+        }
+        Ok(Pin::new(&mut self.socket))
+    }
+
     /// The address of the socket's other end, which may be a proxy.
     ///
     /// # Errors
     /// If the connection has ended.
     pub fn peer_addr(&self) -> io::Result<SocketAddr> {
-        self.0.peer_addr()
+        self.socket.peer_addr()
     }
 }
 
 impl From<TcpStream> for Stream {
     fn from(stream: TcpStream) -> Self {
-        Self(Box::new(stream))
+        Self::new(stream)
     }
 }
 
 impl From<TlsStream<Self>> for Stream {
     fn from(stream: TlsStream<Self>) -> Self {
-        Self(Box::new(stream))
+        Self::new(stream)
     }
 }
 
@@ -74,7 +119,7 @@ impl AsyncRead for Stream {
         context: &mut Context<'_>,
         buffer: &mut ReadBuf<'_>,
     ) -> Poll<io::Result<()>> {
-        Pin::new(&mut self.0).poll_read(context, buffer)
+        self.open_socket(context)?.poll_read(context, buffer)
     }
 }
 
@@ -84,15 +129,15 @@ impl AsyncWrite for Stream {
         context: &mut Context<'_>,
         bytes: &[u8],
     ) -> Poll<io::Result<usize>> {
-        Pin::new(&mut self.0).poll_write(context, bytes)
+        self.open_socket(context)?.poll_write(context, bytes)
     }
 
     fn poll_flush(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        Pin::new(&mut self.0).poll_flush(context)
+        self.open_socket(context)?.poll_flush(context)
     }
 
     fn poll_shutdown(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<io::Result<()>> {
-        Pin::new(&mut self.0).poll_shutdown(context)
+        self.open_socket(context)?.poll_shutdown(context)
     }
 }
 

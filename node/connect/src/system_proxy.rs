@@ -3,23 +3,21 @@
 //! It comes from `HTTPS_PROXY`, `ALL_PROXY`, `HTTP_PROXY` and `NO_PROXY`, or else from the settings
 //! of macOS and Windows, which are read for each connection. A daemon's variables are those of the
 //! place where it was started. So each command passes its own on, and the daemon [adopts](adopt)
-//! them, in memory only.
+//! them.
 //!
 //! An HTTP proxy is a way out of a network, so a direct connection may take its place. A SOCKS
-//! proxy may be Tor, so nothing may. The last one that was named stays, also across a restart in
-//! place, until a command names another one or `none`.
+//! proxy may be Tor, so nothing may, and a new one ends the connections that go around it. The last
+//! one that was named stays until a command names another one or `none`. The caller
+//! [saves](socks_to_save) it for the next start.
 
-use std::{
-    process::Command,
-    sync::{LazyLock, Mutex},
-};
+use std::{process::Command, sync::LazyLock};
 
-use allod_platform::locked;
 use allod_protocol::model::address::is_public;
 use data_encoding::BASE64;
 use http::Uri;
 use hyper_util::client::proxy::matcher::Matcher;
 use itertools::Itertools;
+use tokio::sync::watch;
 
 use crate::{Proxy, proxy::authority};
 
@@ -30,8 +28,11 @@ const REMOVAL: &str = "none";
 /// The variable in which a daemon that restarts in place passes on a command's HTTP proxy.
 const ADOPTED_VARIABLE: &str = "ALLOD_ADOPTED_PROXY";
 
-static GIVEN: LazyLock<Mutex<Given>> =
-    LazyLock::new(|| Mutex::new(Given::read(|name| std::env::var(name).ok())));
+/// Stands for a SOCKS proxy whose address is unknown, so that nothing connects at all.
+const UNUSABLE_SOCKS: &str = "socks://";
+
+static GIVEN: LazyLock<watch::Sender<Given>> =
+    LazyLock::new(|| watch::Sender::new(Given::read(|name| std::env::var(name).ok())));
 
 /// The proxy that a process's environment names.
 #[derive(Clone, PartialEq, Eq)]
@@ -129,9 +130,44 @@ impl Given {
     pub(crate) fn adopt(&mut self, variables: Variables) {
         if variables.is_socks() || variables.proxy == REMOVAL {
             *self = Self::at_start(Some(variables));
-        } else if !self.lasting.as_ref().is_some_and(Variables::is_socks) {
+        } else if self.socks().is_none() {
             self.adopted = Some(variables).filter(|named| self.lasting.as_ref() != Some(named));
         }
+    }
+
+    /// The SOCKS proxy, if there is one.
+    fn socks(&self) -> Option<&Variables> {
+        self.lasting.as_ref().filter(|named| named.is_socks())
+    }
+
+    /// The URL of the SOCKS proxy that is the only path to this host, if there is one.
+    fn socks_for(&self, host: &str) -> Option<&str> {
+        let socks = self.socks()?;
+        socks.covers(&proxied_target(host)?).then_some(&socks.proxy)
+    }
+
+    /// The SOCKS proxy's address without its login, and on a second line its exceptions.
+    pub(crate) fn socks_to_save(&self) -> Option<String> {
+        let socks = self.socks()?;
+        let address = Proxy::parse(&socks.proxy).map(|proxy| proxy.address());
+        let address = address.as_deref().unwrap_or(UNUSABLE_SOCKS);
+        Some(format!("{address}\n{}\n", socks.no_proxy))
+    }
+
+    /// Takes up what [`Self::socks_to_save`] gave, unless the process's own `variables` replace or
+    /// remove it. Any other text stops all connections, since it may have been Tor's address.
+    pub(crate) fn recall(&mut self, saved: &str, variables: Option<&Variables>) {
+        if variables.is_some_and(|named| named.is_socks() || named.proxy == REMOVAL) {
+            return;
+        }
+        let (address, no_proxy) = saved
+            .split_once('\n')
+            .filter(|(address, _)| is_socks(address))
+            .unwrap_or((UNUSABLE_SOCKS, ""));
+        self.adopt(Variables {
+            proxy: address.trim().to_owned(),
+            no_proxy: no_proxy.trim().to_owned(),
+        });
     }
 
     /// The paths that these proxies allow.
@@ -191,15 +227,62 @@ impl Choice {
 /// Takes over the variables of a command. Returns whether the paths have changed, so that whatever
 /// waits should be tried again.
 pub fn adopt(variables: Variables) -> bool {
-    let mut given = locked(&GIVEN);
-    let before = given.clone();
-    given.adopt(variables);
-    *given != before
+    GIVEN.send_if_modified(|given| {
+        let before = given.clone();
+        given.adopt(variables);
+        *given != before
+    })
+}
+
+/// The text from which [`recall`] knows the SOCKS proxy again, if there is one. It holds no login.
+#[must_use]
+pub fn socks_to_save() -> Option<String> {
+    GIVEN.borrow().socks_to_save()
+}
+
+/// Uses a saved SOCKS proxy, unless this process's variables name another one or `none`. Call it
+/// before the first connection.
+pub fn recall(saved: &str) {
+    let variables = Variables::from_environment();
+    GIVEN.send_modify(|given| given.recall(saved, variables.as_ref()));
+}
+
+/// Whether a SOCKS proxy is in use.
+#[must_use]
+pub fn uses_socks() -> bool {
+    GIVEN.borrow().socks().is_some()
+}
+
+/// The URL of the SOCKS proxy, with its login.
+pub(crate) fn socks_url() -> Option<String> {
+    Some(GIVEN.borrow().socks()?.proxy.clone())
+}
+
+/// Resolves once a connection to this host that begins now would go around a SOCKS proxy.
+pub(crate) fn superseded(host: &str) -> impl Future<Output = ()> + Send + use<> {
+    superseded_in(GIVEN.subscribe(), host)
+}
+
+/// Like [`superseded`], for these proxies.
+pub(crate) fn superseded_in(
+    mut proxies: watch::Receiver<Given>,
+    host: &str,
+) -> impl Future<Output = ()> + Send + use<> {
+    let host = host.trim_matches(['[', ']']).to_owned();
+    let taken = proxies.borrow().socks_for(&host).map(str::to_owned);
+    async move {
+        let is_another = |given: &Given| {
+            let required = given.socks_for(&host);
+            required.is_some() && required != taken.as_deref()
+        };
+        // This fails only if the proxies are gone, and then no path is known either.
+        let _ = proxies.wait_for(is_another).await;
+    }
 }
 
 /// Lets the program that takes this one's place begin with the same proxies.
 pub fn hand_over(successor: &mut Command) {
-    let given = locked(&GIVEN).clone();
+    let given = GIVEN.borrow().clone();
     if given != Given::read(|name| std::env::var(name).ok()) {
         given.write_to(successor);
     }
@@ -214,14 +297,15 @@ pub fn allows_direct(host: &str) -> bool {
 /// Forgets a command's HTTP proxy if it is this one, which is out of reach while another path
 /// works. The computer has left its network, and a stranger at that address must not get its login.
 pub(crate) fn forget(proxy: &Proxy) {
-    locked(&GIVEN).adopted.take_if(|adopted| {
+    let is_this = |adopted: &mut Variables| {
         Proxy::parse(&adopted.proxy).is_some_and(|named| named.is_same_as(proxy))
-    });
+    };
+    GIVEN.send_if_modified(|given| given.adopted.take_if(is_this).is_some());
 }
 
 /// The paths to this host right now.
 pub(crate) fn choose(host: &str) -> Choice {
-    let mut choice = locked(&GIVEN).paths_to(host);
+    let mut choice = GIVEN.borrow().paths_to(host);
 
     // The library would read this process's variables again, whose proxy may have been removed.
     if Variables::from_environment().is_none()

@@ -7,13 +7,16 @@ use futures::{FutureExt, future::ready};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::{TcpListener, TcpStream},
+    sync::watch,
     task::JoinHandle,
 };
 
 use crate::{
-    Cause, ConnectError, Connector, Proxy, Reach, Route, direct, failures,
+    Cause, ConnectError, Connector, Proxy, Reach, Route, Stream,
+    connector::probe_proxy,
+    direct, failures,
     race::race,
-    system_proxy::{Given, Variables},
+    system_proxy::{Given, Variables, superseded_in},
 };
 
 const PATIENCE: Duration = Duration::from_secs(60);
@@ -199,6 +202,96 @@ fn a_restart_keeps_the_last_proxy_and_brings_no_removed_one_back() {
             Some(value?.to_str()?.to_owned())
         });
         assert!(read == given);
+    }
+}
+
+#[test]
+fn a_saved_socks_proxy_has_no_login_and_holds_until_another_is_named() {
+    let named = variables("socks5h://ana:secret@127.0.0.1:9050", "inside.example");
+    let saved = Given::at_start(Some(named)).socks_to_save().unwrap();
+    assert!(!saved.contains("secret"));
+    assert_eq!(
+        Given::at_start(Some(variables(OFFICE, ""))).socks_to_save(),
+        None
+    );
+
+    for (saved, start, expected) in [
+        (saved.as_str(), None, TOR),
+        (&saved, Some(OFFICE), TOR),
+        (&saved, Some(TOR_BROWSER), TOR_BROWSER),
+        (&saved, Some("none"), "direct"),
+        ("", None, "unusable"),
+        ("http://office.example:1\n", None, "unusable"),
+    ] {
+        let start = start.map(|url| variables(url, ""));
+        let mut given = Given::at_start(start.clone());
+        given.recall(saved, start.as_ref());
+        assert_eq!(describe(&given, "relay.example"), expected);
+    }
+
+    let mut given = Given::default();
+    given.recall(&saved, None);
+    assert_eq!(describe(&given, "inside.example"), "direct");
+}
+
+#[test]
+fn only_a_socks_proxy_that_a_connection_goes_around_supersedes_it() {
+    for (start, named, host, is_superseded) in [
+        ("none", TOR, "relay.example", true),
+        (OFFICE, TOR, "[2a01:e0c::1]", true),
+        (TOR, TOR_BROWSER, "relay.example", true),
+        (TOR, TOR, "relay.example", false),
+        (TOR, "none", "relay.example", false),
+        ("none", OFFICE, "relay.example", false),
+        ("none", TOR, "inside.example", false),
+        ("none", TOR, "10.0.0.1", false),
+    ] {
+        let proxies = watch::Sender::new(Given::at_start(Some(variables(start, ""))));
+        let superseded = superseded_in(proxies.subscribe(), host);
+        proxies.send_modify(|given| given.adopt(variables(named, "inside.example")));
+        assert_eq!(
+            superseded.now_or_never().is_some(),
+            is_superseded,
+            "{start} {named} {host}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_superseded_stream_ends_its_waiting_read_and_writes_nothing_more() {
+    let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+    let near = TcpStream::connect(listener.local_addr().unwrap())
+        .await
+        .unwrap();
+    let proxies = watch::Sender::new(Given::default());
+    let superseded = superseded_in(proxies.subscribe(), "relay.example");
+    let mut stream = Stream::from(near).ending_with(superseded.boxed());
+    stream.write_all(b"before").await.unwrap();
+
+    let reading = tokio::spawn(async move { (stream.read_u8().await, stream) });
+    tokio::task::yield_now().await;
+    proxies.send_modify(|given| given.adopt(variables(TOR, "")));
+    let (read, mut stream) = reading.await.unwrap();
+    assert!(read.is_err() && stream.write_all(b"after").await.is_err());
+}
+
+#[tokio::test]
+async fn a_probe_tells_a_socks_proxy_from_what_is_none_or_wants_a_login() {
+    for (answer, expected) in [
+        (&b"\x05\x00"[..], None),
+        (b"\x05\xff", Some(Cause::ProxyLogin)),
+        (b"HTTP/1.1 400", Some(Cause::ProxyUnreachable)),
+        (b"", Some(Cause::ProxyUnreachable)),
+    ] {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let url = format!("socks5h://{}", listener.local_addr().unwrap());
+        tokio::spawn(async move {
+            let (mut caller, _) = listener.accept().await.unwrap();
+            caller.read_exact(&mut [0; 3]).await.unwrap();
+            caller.write_all(answer).await.unwrap();
+        });
+        let outcome = probe_proxy(&url, PATIENCE).await;
+        assert_eq!(outcome.err().map(|error| error.cause), expected);
     }
 }
 

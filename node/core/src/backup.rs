@@ -360,7 +360,10 @@ impl<R: Read> ClosedBackup<R> {
     }
 
     /// Like [`Self::open`], with the key under which it was sealed.
-    pub(crate) fn open_with_key(self, key: SecretKey) -> Result<OpenBackup<R>, ReadError> {
+    ///
+    /// # Errors
+    /// As [`Self::open`].
+    pub fn open_with_key(self, key: SecretKey) -> Result<OpenBackup<R>, ReadError> {
         let opener = self
             .header
             .open_with_key(key)

@@ -123,7 +123,7 @@ impl PublishedFile {
         listed.filter_map(|key| parse_key(&key)).collect()
     }
 
-    /// The addresses that it lists.
+    /// The addresses and card keys that it lists.
     #[must_use]
     pub fn addresses(&self) -> ListedAddresses {
         self.content().map(parse_listed).unwrap_or_default()
@@ -326,10 +326,13 @@ fn parse_listed(file: &Value) -> ListedAddresses {
         .flatten()
         .filter_map(parse_mailbox_address)
         .collect();
+    let mut card_keys = parse_strings(&file["cards"]);
+    card_keys.extend(file["card"].as_str().map(str::to_owned));
     ListedAddresses {
         addresses: parse_strings(&file["addresses"]),
         shards,
         counter,
+        card_keys: card_keys.iter().filter_map(|key| parse_key(key)).collect(),
     }
 }
 
@@ -373,7 +376,7 @@ mod tests {
         let listed = ListedAddresses {
             shards: vec![addresses.clone(); 256],
             addresses,
-            counter: Vec::new(),
+            ..ListedAddresses::default()
         };
         let keys = FileKeys {
             restores: &[[8; 32]; RESTORE_KEYS_MAX],
@@ -386,6 +389,18 @@ mod tests {
         assert_eq!(file.keys().unwrap(), [format_key(&[7; 32])]);
         assert_eq!(file.restores(), [[8; 32]; RESTORE_KEYS_MAX]);
         assert_eq!(file.card_key(), SiteKey::Named([9; 32]));
+    }
+
+    #[test]
+    fn a_file_lists_its_card_key_and_those_of_further_nodes() {
+        let card_keys = |text: &str| PublishedFile::parse(text.as_bytes()).addresses().card_keys;
+        let (own, _) = render(KEYS, ListedAddresses::default(), None);
+        assert_eq!(card_keys(&own), [[9; 32]]);
+
+        let [one, other] = [[1; 32], [2; 32]].map(|key| format_key(&key));
+        let shared = format!(r#"{{"format":1,"card":"{one}","cards":["{other}"]}}"#);
+        assert_eq!(card_keys(&shared), [[2; 32], [1; 32]]);
+        assert!(card_keys(r#"{"format":1}"#).is_empty());
     }
 
     #[test]

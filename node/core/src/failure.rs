@@ -177,6 +177,8 @@ allod_protocol::refusals! {
     AnswerLacks { path: Text, missing: Text } = "node-answer-lacks", NotFound;
     /// An answer names no selectors, and its asker may be posing as somebody else.
     MayBeImpostor { peer: Text, ask: Text } = "node-may-be-impostor", Conflict;
+    /// An answer names no selectors, and all those of its ask are optional or sensitive.
+    NothingByDefault { ask: Text, selectors: Text } = "node-nothing-by-default", Usage;
 
     // Assistants and other callers.
     /// The request needs the passphrase, because an assistant is connected.
@@ -480,6 +482,8 @@ allod_protocol::refusals! {
     RelocationUndecided { relay: Text } = "node-relocation-undecided", Conflict;
     /// A move was to be cancelled after its file was made.
     RelocationByFile { } = "node-relocation-by-file", Conflict;
+    /// A revocation was refused, since the new device may run.
+    RelocationNotCancelled { } = "node-relocation-not-cancelled", Conflict;
     /// A home was to be erased although nothing shows that the new one runs.
     RelocationNotArrived { } = "node-relocation-not-arrived", Conflict;
     /// The home has moved away and is erased.
@@ -488,6 +492,8 @@ allod_protocol::refusals! {
     // Moving a home in.
     RelocationBadCode { } = "node-relocation-bad-code", Invalid;
     RelocationNotFound { relay: Text } = "node-relocation-not-found", NotFound;
+    RelocationProxyUnusable { proxy: Text } = "node-relocation-proxy-unusable", Usage;
+    RelocationProxyLogin { proxy: Text } = "node-relocation-proxy-login", Usage;
     /// Another device has taken the copy.
     RelocationUsed { } = "node-relocation-used", Conflict;
     RelocationCancelled { } = "node-relocation-cancelled", Declined;

@@ -1,5 +1,7 @@
-//! Automatic backups to a folder that the person chose. The folder keeps one for each day.
+//! Automatic backups to a folder that the person chose. The folder keeps each day's first and
+//! last one.
 
+mod contents;
 mod folder;
 pub mod routes;
 pub mod schedule;

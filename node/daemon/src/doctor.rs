@@ -115,7 +115,7 @@ async fn examine_serving(
     };
     let known_peers = peers.as_deref().unwrap_or_default();
     let bound = node.bound_addresses();
-    paths::probe(node, known_peers).await;
+    let ((), proxy) = tokio::join!(paths::probe(node, known_peers), paths::check_proxy(node));
     let (reach, mut silent_relays) = node.reach().await;
     let reachability = check_reachability(node, known_peers, bound, reach, &silent_relays);
 
@@ -141,6 +141,7 @@ async fn examine_serving(
     checks.push(check_logs(node, sample).await);
     checks.push(check_clock(&node.home));
     checks.extend(reachability);
+    checks.extend(proxy);
     checks.extend(check_relays(&silent_relays, known_peers, reach));
     checks.extend(paths::check(known_peers, &silent_relays));
     checks.push(check_peers(peers.as_deref()));

@@ -46,7 +46,8 @@ pub fn render_mail(letter: &Letter, enclosed: &[Letter], sending: SendingHeaders
 }
 
 /// Encodes the person's reply as a mail in its thread. `files` are its attachments, each as a name
-/// and its bytes. Without `sending` it is a draft.
+/// and its bytes. A photo goes without the place where it was taken. Without `sending` it is a
+/// draft.
 pub fn render_reply(
     preview: &ReplyPreviewJson,
     files: &[(String, Vec<u8>)],
@@ -69,7 +70,11 @@ pub fn render_reply(
             Some("png") => "image/png",
             _ => "application/octet-stream",
         };
-        mail = mail.attachment(media_type, name.as_str(), bytes.as_slice());
+        mail = mail.attachment(
+            media_type,
+            name.as_str(),
+            crate::photo_location::remove(bytes),
+        );
     }
     finish_mail(&preview.letter, mail, &[])
 }
@@ -133,6 +138,23 @@ mod tests {
     use allod_messages::letter_format::mailto;
 
     use super::*;
+
+    #[test]
+    fn a_photo_is_attached_without_its_location_whatever_its_name() {
+        let preview = ReplyPreviewJson {
+            letter: Letter::default(),
+            files: Vec::new(),
+            thread: Vec::new(),
+            recipients: Vec::new(),
+            from: Vec::new(),
+            fingerprint: String::new(),
+        };
+        let photo = b"\xff\xd8\xff\xed\0\x06Lyon\xff\xd9".to_vec();
+        let mail = render_reply(&preview, &[("scan.dat".to_owned(), photo)], None);
+
+        let without_place = data_encoding::BASE64.encode(b"\xff\xd8\xff\xd9");
+        assert!(String::from_utf8(mail).unwrap().contains(&without_place));
+    }
 
     #[test]
     fn a_pdf_gives_back_every_letter_of_europe_and_names_those_that_it_lacks() {

@@ -10,4 +10,5 @@ pub mod export;
 pub mod imports;
 pub mod letter_file;
 pub mod letters;
+mod photo_location;
 pub mod wordpress_plugin;

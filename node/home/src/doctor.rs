@@ -1,6 +1,7 @@
 //! The checks of `doctor` that need no running node.
 
 pub mod shard;
+mod synced;
 
 use std::{
     fs, io,
@@ -17,6 +18,7 @@ use allod_platform::{
 };
 use allod_protocol::model::refusal::Code;
 
+pub use self::synced::check_synced;
 use crate::{
     config::{self, Settings},
     disk_reserve::DiskReserve,
@@ -64,7 +66,8 @@ pub fn examine_offline(dir: &Path) -> Vec<Check> {
     checks
 }
 
-/// Checks that the home and its files are private, and that it can be written.
+/// Checks that the home and its files are private, that it can be written, and that no sync program
+/// copies it.
 pub fn check_home(home: &Path) -> Check {
     const NAME: &str = "home";
     match require_private(home) {
@@ -85,6 +88,7 @@ pub fn check_home(home: &Path) -> Check {
     }
     check_read_only(home)
         .or_else(|| check_writable(home))
+        .or_else(|| check_synced(home))
         .unwrap_or_else(|| Check::passed(NAME, "doctor-home-ok"))
 }
 

@@ -16,7 +16,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     relocation::{
         arrival::{self, Arrival, NewHome},
-        copy::{FetchedCopy, OpenCopy},
+        copy::{CarriedSettings, FetchedCopy, OpenCopy},
     },
     system::BoxFuture,
 };
@@ -27,7 +27,7 @@ use allod_platform::{
     rng,
 };
 use allod_protocol::{
-    model::{codec::Coded, refusal::Code},
+    model::refusal::Code,
     operations::relocation::{MoveCode, MoveKey},
 };
 use allod_store::EngineName;
@@ -36,6 +36,7 @@ use zeroize::Zeroizing;
 use crate::{
     backup,
     clock::{self, Clock},
+    config::Settings,
     disk_reserve,
     init::{self, ARRIVING, MOVE_KEY, MOVED, Unfinished},
     passphrase, restore, vault_file,
@@ -43,13 +44,13 @@ use crate::{
 
 /// What a node keeps in its home beside the files of a new one. The owner's own files stay.
 const FILES_OF_A_RUNNING_NODE: [&str; 12] = [
-    backup::MARK_FILE,
     disk_reserve::FILE,
     disk_reserve::SPARE_FOLDER,
     crate::revocation_mark::FILE,
     "outside.toml",
     "page.toml",
     "ports.toml",
+    "proxy",
     "public-companies-cnil.json",
     "public-companies.json",
     "staff.json",
@@ -111,11 +112,19 @@ impl Destination {
     ) -> Result<(), Failure> {
         let dir = &self.dir;
         let mut write = || {
-            let mut store = restore::create_store(dir, &copy.about, EngineName::default())?;
+            let named = copy.settings.store_engine.as_deref();
+            let engine = [EngineName::Sled, EngineName::Redb]
+                .into_iter()
+                .find(|engine| named == Some(engine.as_str()));
+            let mut store = restore::create_store(dir, &copy.about, engine.unwrap_or_default())?;
             copy.store_into(&mut *store, Clock::start().now(), &mut rng())?;
             drop(store);
 
             restore::write_vault(dir, &mut copy.vault, self.passphrase.as_ref())?;
+            // The old home saves no more backups, so this one takes over its folder.
+            if let Some(mark) = &copy.settings.backup_mark {
+                replace_file(&dir.join(backup::MARK_FILE), mark).with_path(dir)?;
+            }
             if let Some(arrival) = arrival {
                 replace_file(&dir.join(ARRIVING), arrival).with_path(dir)?;
             }
@@ -140,8 +149,8 @@ impl NewHome for Destination {
         replaced: Option<&'a Arrival>,
     ) -> BoxFuture<'a, Result<(), Failure>> {
         let destination = self.clone();
-        let arrival = arrival.encode();
-        let replaced = replaced.map(Coded::encode);
+        let arrival = arrival.to_bytes();
+        let replaced = replaced.map(Arrival::to_bytes);
 
         Box::pin(blocking(move || {
             let dir = &destination.dir;
@@ -155,6 +164,17 @@ impl NewHome for Destination {
             destination.write_home(Unfinished::begin(dir)?, copy, Some(&arrival))
         }))
     }
+}
+
+/// Reads what the copy of this home carries beside its rows.
+///
+/// # Errors
+/// If one of the home's files can't be read.
+pub fn carried_settings(dir: &Path) -> Result<CarriedSettings, Failure> {
+    Ok(CarriedSettings {
+        store_engine: Some(Settings::load(dir)?.store.engine.as_str().to_owned()),
+        backup_mark: read_if_found(dir, backup::MARK_FILE)?.map(|mark| mark.to_vec()),
+    })
 }
 
 /// Checks that a home can move into this folder by a code: it is free, or holds a staged one.
@@ -301,7 +321,7 @@ fn load_arrival(dir: &Path) -> Result<Option<Arrival>, Failure> {
     let Some(bytes) = read_if_found(dir, ARRIVING)? else {
         return Ok(None);
     };
-    let arrival = Arrival::decode(&bytes).map_err(|_| NodeRefusal::RelocationDamaged {})?;
+    let arrival = Arrival::from_bytes(&bytes).map_err(|_| NodeRefusal::RelocationDamaged {})?;
     Ok(Some(arrival))
 }
 

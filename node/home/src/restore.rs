@@ -4,6 +4,8 @@
 //! they are read, and everything is deleted if a part fails to open. The vault keeps its content,
 //! and gets a new vault key and the new passphrase. An existing home is never touched.
 
+mod erasures;
+
 use std::{
     io::Read,
     path::{Path, PathBuf},
@@ -12,11 +14,11 @@ use std::{
 pub use allod_core::restore::read_backup;
 use allod_core::{
     backup::{BackupMetadata, ClosedBackup},
-    failure::Failure,
+    failure::{Failure, NodeRefusal},
     kind::ConfiguredKind,
     restore::UnlockedBackup,
 };
-use allod_crypto::Vault;
+use allod_crypto::{Phrase, Vault};
 use allod_network::ports;
 use allod_platform::{
     home::{WithPath, replace_file},
@@ -29,6 +31,7 @@ use allod_protocol::{
 use allod_store::{EngineName, IfMissing};
 use zeroize::Zeroizing;
 
+use self::erasures::Siblings;
 use super::{
     clock::{self, Clock},
     init::{STORE, Unfinished},
@@ -43,6 +46,9 @@ pub struct RestoreOptions {
     pub engine: EngineName,
     /// The backup's path, for error messages.
     pub path: String,
+    /// The folder that the backup is in, if that is known. A company repeats the erasures that the
+    /// later backups there hold.
+    pub folder: Option<PathBuf>,
     /// The 24 words, as they were typed.
     pub phrase: Zeroizing<String>,
     /// The new passphrase. With `None`, anybody who can read the vault file can open it.
@@ -72,14 +78,20 @@ pub fn restore(
         home: dir,
         engine,
         path,
+        folder,
         phrase,
         passphrase,
     } = options;
     let passphrase = passphrase.map(passphrase::validate).transpose()?;
     let mut opened = UnlockedBackup::new(backup, path, &phrase)?;
+    let siblings = Siblings {
+        node_id: &opened.about.node_id.clone(),
+        phrase: &Phrase::parse(&phrase).map_err(NodeRefusal::bad_phrase)?,
+        folder: folder.as_deref(),
+    };
     let unfinished = Unfinished::begin(&dir)?;
 
-    match write_home(&dir, engine, &mut opened, passphrase.as_ref()) {
+    match write_home(&dir, engine, &mut opened, &siblings, passphrase.as_ref()) {
         Ok(restored) => {
             unfinished.finish()?;
             Ok(restored)
@@ -96,6 +108,7 @@ fn write_home(
     dir: &Path,
     engine: EngineName,
     backup: &mut UnlockedBackup<impl Read>,
+    siblings: &Siblings<'_>,
     passphrase: Option<&Zeroizing<String>>,
 ) -> Result<Restored, Failure> {
     let mut store = create_store(dir, &backup.about, engine)?;
@@ -103,6 +116,9 @@ fn write_home(
     let rng = &mut rng();
     backup.name_database = allod_store::postgres::DatabaseTarget::name_of;
     let review = backup.restore_into(&mut *store, now, rng)?;
+    if backup.about.kind == ConfiguredKind::Company {
+        siblings.repeat_erasures(&mut *store, &backup.vault, now())?;
+    }
     let has_paused_loans = backup.about.kind != ConfiguredKind::Company
         && has_paused_grants(&Tx::new(&*store, &backup.vault, rng, now()))?;
     drop(store);

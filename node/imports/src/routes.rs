@@ -125,6 +125,7 @@ async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply
         dry_run,
         may_change_lent: yes,
         is_collected: false,
+        allowed: request.allow,
     };
     if from.is_none() && export::is_original(&name) {
         return writer.restore_original(&api, file.as_ref()).await;

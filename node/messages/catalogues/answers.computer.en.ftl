@@ -1,7 +1,7 @@
 ## Computed answers.
 
 answers-column-label = About
-answers-as-of = They’re computed as of { $day }, from the previous 12 months, and aren’t proven. Once an answer has been sent, it stays the same for everyone until the end of the month.
+answers-as-of = They’re computed as of { $day }, from the previous 12 months, and aren’t proven. Once sent, a figure from your statements or readings stays the same for everyone until the end of the month.
 answers-for-companies = You can ask a customer for these. Their own Allod computes them, and they aren’t proven.
 answers-asked-once = A computed answer is lent once, so you get this month’s value and no updates.
 answers-own-loan = The computed answers are a separate loan, which isn’t updated. To take it back: allod take-back { $grant }

@@ -1,7 +1,7 @@
 ## Les réponses calculées.
 
 answers-column-label = Sujet
-answers-as-of = Elles sont calculées au { $day }, d’après les douze mois précédents, et personne ne les a prouvées. Une fois partie, une réponse reste la même pour tout le monde jusqu’à la fin du mois.
+answers-as-of = Elles sont calculées au { $day }, d’après les douze mois précédents, et personne ne les a prouvées. Une fois envoyé, un chiffre tiré de vos relevés reste le même pour tout le monde jusqu’à la fin du mois.
 answers-for-companies = Vous pouvez les demander à un client. C’est son Allod qui les calcule, et personne ne les a prouvées.
 answers-asked-once = Une réponse calculée se prête une fois : vous la recevrez telle qu’elle est ce mois-ci, sans les changements à venir.
 answers-own-loan = Les réponses calculées forment un prêt à part, qui ne suit pas les changements. Pour le reprendre : allod take-back { $grant }

@@ -31,8 +31,8 @@ node-answer-lacks = { $path } needs { $missing ->
 import-skip-computed = would look like computed answers, which only Allod can create
 
 source-computed = computed, not proven
-answers-fixed = fixed for this month
-answers-leaving = An answer is computed from your own data and isn’t proven. The data itself isn’t sent. Once lent, the answer stays the same for everyone until the end of the month.
+answers-fixed = sent this month
+answers-leaving = An answer is computed from your own data and isn’t proven. The data itself isn’t sent. Once lent, a figure from your statements or readings stays the same for everyone until the end of the month.
 answers-held = The lender’s own Allod computed this answer from data they entered or imported, as of the first of the month they lent it. It isn’t proven.
 
 answers-unproven-label = { $label } (computed, not proven)

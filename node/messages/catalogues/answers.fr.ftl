@@ -31,8 +31,8 @@ node-answer-lacks = Pour { $path }, il faut { $missing ->
 import-skip-computed = passerait pour des réponses calculées, que seul Allod produit
 
 source-computed = calculé, sans preuve
-answers-fixed = figée pour ce mois
-answers-leaving = Une réponse est calculée d’après vos propres données, sans preuve. Ces données ne partent pas. Une fois prêtée, la réponse reste la même pour tout le monde jusqu’à la fin du mois.
+answers-fixed = envoyée ce mois-ci
+answers-leaving = Une réponse est calculée d’après vos propres données, sans preuve. Ces données ne partent pas. Une fois prêté, un chiffre tiré de vos relevés reste le même pour tout le monde jusqu’à la fin du mois.
 answers-held = L’Allod de la personne a calculé cette réponse d’après ce qu’elle a saisi ou importé, au premier du mois où elle l’a prêtée. Personne ne l’a prouvée.
 
 answers-unproven-label = { $label } (calculé, sans preuve)

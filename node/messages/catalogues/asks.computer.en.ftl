@@ -17,6 +17,8 @@ answer-may-be-impostor = Nothing was lent, because { $peer } may be posing as so
 answer-optional-ask = Lend { $selector } too? It’s optional.
 answer-delicate-ask = { $selector } is sensitive. Lend it anyway?
 answer-delicate-left-out = { $selector } is sensitive, so it stays with you. It’s only lent if you name it with --only.
+answer-add-left-out = { $peer } also needs { $selectors }. To lend that too: allod request answer { $ask } { $options }
+answer-lend-left-out = { $peer } also needs { $selectors }. Sensitive details are only lent if you name them: allod lend { $arguments }
 asked-of-you = { $peer } asks for { $count } { $count ->
     [one] detail
    *[other] details

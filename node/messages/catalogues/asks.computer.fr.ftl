@@ -17,6 +17,8 @@ answer-may-be-impostor = Rien n’a été prêté, car { $peer } se fait peut-ê
 answer-optional-ask = Prêter aussi { $selector } ? C’est facultatif.
 answer-delicate-ask = { $selector } est une information sensible. La prêter quand même ?
 answer-delicate-left-out = { $selector } est une information sensible et reste chez vous. Elle n’est prêtée que si vous la nommez avec --only.
+answer-add-left-out = { $peer } a aussi besoin de { $selectors }. Pour prêter cela aussi : allod request answer { $ask } { $options }
+answer-lend-left-out = { $peer } a aussi besoin de { $selectors }. Une information sensible n’est prêtée que si vous la nommez : allod lend { $arguments }
 asked-of-you = { $peer } vous demande { $count } { $count ->
     [one] information
    *[other] informations

@@ -24,6 +24,8 @@ ask-everybody-busy = Allod is still sending a request to all your customers. It 
     .try = the same command in a minute
 ask-everybody-stopped = The disk is full, so Allod stopped after asking { $count } of your customers.
     .try = free up some space, then run it again; no one will be asked twice
+node-nothing-by-default = Nothing was lent. Everything in this request is optional or sensitive, so name each detail that you lend: { $selectors }.
+    .try = allod request answer { $ask } --only PATH
 node-may-be-impostor = Nothing was lent, because { $peer } may be posing as someone else. If you trust it, name each detail that you lend.
     .try = allod request show { $ask }
 
@@ -53,6 +55,10 @@ ask-everybody-lending = { $count ->
 ask-everybody-waiting = { $count ->
     [one] One is left out because they’ve already been asked for this and haven’t responded yet.
    *[other] { $count } are left out because they’ve already been asked for this and haven’t responded yet.
+ }
+ask-everybody-declined = { $count ->
+    [one] One is left out because they said no to a request for this purpose.
+   *[other] { $count } are left out because they said no to a request for this purpose.
  }
 ask-everybody-unable = { $count ->
     [one] One can’t be asked right now, for example because the connection is paused.
@@ -86,7 +92,7 @@ help-ask-paths = What you need, like contact/me/email or transaction/*/amount
 help-ask-optional = A detail they can leave out; can be repeated
 help-ask-benefit = What they get in return
 help-request-withdraw = Withdraw a request for details that you sent
-help-ask-everybody = Ask all your company’s customers, except those who already lend it or have been asked for it
+help-ask-everybody = Ask all your company’s customers, except those who already lend it, have been asked for it or said no
 help-ask-everybody-paths = What you need, like contact/me/email
 help-ask-everybody-optional = A detail they can leave out; can be repeated
 help-ask-everybody-benefit = What they get in return
@@ -100,5 +106,5 @@ help-request-show = Show a request for details, and exactly what you would lend
 help-request-answer = Lend all or part of what was asked for
 help-request-answer-only = Lend only this; can be repeated [default: what’s required, plus anything you say yes to]
 help-request-answer-until = Lend until a different date from the one they asked for
-help-request-answer-more = You see the values before they’re sent. Without --only, --yes lends everything in the request, including optional details, but nothing sensitive.
+help-request-answer-more = You see the values before they’re sent. Without --only, --yes lends only the required details that aren’t sensitive. You can add the others later with --only.
 help-request-decline = Say no to a request for details

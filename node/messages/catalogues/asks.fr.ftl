@@ -24,6 +24,8 @@ ask-everybody-busy = Allod envoie encore une demande à tous vos clients, et en 
     .try = la même commande dans une minute
 ask-everybody-stopped = Le disque est plein : Allod s’est arrêté après avoir sollicité { $count } de vos clients.
     .try = faites de la place, puis recommencez : personne ne reçoit la demande deux fois
+node-nothing-by-default = Rien n’a été prêté. Dans cette demande, tout est facultatif ou sensible. Nommez chaque information que vous prêtez : { $selectors }.
+    .try = allod request answer { $ask } --only CHEMIN
 node-may-be-impostor = Rien n’a été prêté, car { $peer } se fait peut-être passer pour un autre. Si vous avez confiance, nommez chaque information que vous prêtez.
     .try = allod request show { $ask }
 
@@ -53,6 +55,10 @@ ask-everybody-lending = { $count ->
 ask-everybody-waiting = { $count ->
     [one] Un client ne la reçoit pas : la même demande attend déjà sa réponse.
    *[other] { $count } clients ne la reçoivent pas : la même demande attend déjà leur réponse.
+ }
+ask-everybody-declined = { $count ->
+    [one] Un client ne la reçoit pas : il a refusé une demande pour cette finalité.
+   *[other] { $count } clients ne la reçoivent pas : ils ont refusé une demande pour cette finalité.
  }
 ask-everybody-unable = { $count ->
     [one] Un client ne peut pas la recevoir pour l’instant, par exemple parce que la relation est en pause.
@@ -86,7 +92,7 @@ help-ask-paths = Ce qui vous est nécessaire, comme contact/me/email ou transact
 help-ask-optional = Une information facultative ; peut être répété
 help-ask-benefit = Ce que vous offrez en échange
 help-request-withdraw = Retirer une demande d’informations que vous avez envoyée
-help-ask-everybody = Solliciter tous les clients de votre entreprise, sauf ceux qui prêtent déjà cela ou ont déjà la demande
+help-ask-everybody = Solliciter tous les clients de votre entreprise, sauf ceux qui prêtent déjà cela, ont déjà la demande ou ont refusé
 help-ask-everybody-paths = Ce qu’il vous faut, par exemple contact/me/email
 help-ask-everybody-optional = Une information facultative pour le client ; peut être répété
 help-ask-everybody-benefit = Ce que le client reçoit en échange
@@ -100,5 +106,5 @@ help-request-show = Afficher une demande d’informations et ce que vous prêter
 help-request-answer = Prêter ce qui est demandé, ou une partie
 help-request-answer-only = Ne prêter que ceci ; peut être répété [par défaut : le nécessaire, et ce que vous acceptez en plus]
 help-request-answer-until = Prêter jusqu’à une autre date que celle demandée
-help-request-answer-more = Vous voyez les valeurs avant l’envoi. Sans --only, --yes prête tout ce qui est demandé, même ce qui est facultatif, mais rien de sensible.
+help-request-answer-more = Vous voyez les valeurs avant l’envoi. Sans --only, --yes ne prête que les informations nécessaires qui ne sont pas sensibles. Vous pouvez ajouter les autres ensuite avec --only.
 help-request-decline = Dire non à une demande d’informations

@@ -36,7 +36,8 @@ restore-done = { $name } has been restored to { $home }: { $records } { $records
    *[other] connections
  }, as of { $at }.
 restore-removed = Changes made after that date are missing, and anything you’ve removed since then is back.
-restore-suspended = Your loans are paused. For each company that should have them again, type: allod peer resume COMPANY
+restore-suspended = Your loans are paused. Later ones aren’t listed, and one that you took back since may be listed again.
+    For each company that should have them again, type: allod peer resume COMPANY
 restore-no-loans = This backup has no loans to resume. Before you lend to a company again, type: allod peer resume COMPANY
 restore-old-node = Don’t run Allod on the old computer again, or others may stop sharing with both computers. What they lend you is usually available again after three days.
 passphrase-changed = Your passphrase has been changed.

@@ -36,7 +36,8 @@ restore-done = { $name } est de retour dans { $home } : { $records } { $records 
    *[other] relations
  }, en date du { $at }.
 restore-removed = Les changements faits depuis sont perdus, et ce que vous aviez retiré depuis est revenu.
-restore-suspended = Vos prêts sont en pause. Pour chaque entreprise qui doit les retrouver, tapez : allod peer resume ENTREPRISE
+restore-suspended = Vos prêts sont en pause. Les plus récents n’y figurent pas, et un prêt repris depuis peut y figurer encore.
+    Pour chaque entreprise qui doit les retrouver, tapez : allod peer resume ENTREPRISE
 restore-no-loans = Cette sauvegarde ne contient aucun prêt à relancer. Avant de prêter de nouveau à une entreprise, tapez : allod peer resume ENTREPRISE
 restore-old-node = Ne lancez plus Allod sur l’ancien ordinateur : le partage pourrait s’arrêter pour les deux ordinateurs. Ce qu’on vous prête revient en général au bout de trois jours.
 passphrase-changed = Votre phrase de passe a été modifiée.

@@ -9,7 +9,7 @@ counter-close = Close
 counter-all-done = Mark all as done
 counter-more = { $count } more
 counter-older = { $count } from earlier days
-counter-queue-cut = Only the latest scans are listed. Everyone is under <a href="/customers">Customers</a>.
+counter-queue-cut = More customers are waiting, who came earlier. They appear here as you serve these.
 counter-ended = Loan ended
 counter-new = New customer
 counter-returned = Scanned again

@@ -9,7 +9,7 @@ counter-close = Fermer
 counter-all-done = Tout marquer comme terminé
 counter-more = { $count } de plus
 counter-older = { $count } des jours précédents
-counter-queue-cut = Seuls les derniers scans sont listés. Tout le monde figure dans <a href="/customers">Clients</a>.
+counter-queue-cut = D’autres clients, arrivés plus tôt, attendent. Ils s’affichent à mesure que vous servez ceux-ci.
 counter-ended = Prêt terminé
 counter-new = Nouveau client
 counter-returned = De retour

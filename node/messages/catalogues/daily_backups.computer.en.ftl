@@ -1,7 +1,7 @@
 ## Output.
 
 backups-none = Automatic backups are off. To turn them on, type: allod backup schedule FOLDER
-backups-daily = Allod saves a backup to { $folder } soon after each change, and keeps each day’s last one for up to { $days ->
+backups-daily = Allod saves a backup to { $folder } soon after each change, and keeps each day’s first and last for up to { $days ->
         [one] one day
        *[other] { $days } days
     }. The latest is always kept.
@@ -23,7 +23,7 @@ doctor-backup-recent = the last one is from { $at }
 backups-first-why = Without a backup, your 24 words can’t restore your data.
 backups-today-none = No backup has been made on this computer. Your 24 words alone can’t restore your data.
 backups-today-old = Your last backup was { $day }.
-backups-page-offer = Allod saves a backup here soon after each change, and keeps each day’s last one for up to { $days } days.
+backups-page-offer = Allod saves a backup here soon after each change, and keeps each day’s first and last for up to { $days } days.
 backups-page-choose = Choose folder
 backups-page-which = Where should backups go?
 backups-page-do = Back up here

@@ -1,7 +1,7 @@
 ## Output.
 
 backups-none = Les sauvegardes automatiques sont désactivées. Pour les activer, tapez : allod backup schedule DOSSIER
-backups-daily = Allod enregistre une sauvegarde dans { $folder } peu après chaque modification, et garde la dernière de chaque jour jusqu’à { $days ->
+backups-daily = Allod enregistre une sauvegarde dans { $folder } peu après chaque modification, et garde la première et la dernière de chaque jour jusqu’à { $days ->
         [one] un jour
        *[other] { $days } jours
     }. La plus récente reste toujours.
@@ -23,7 +23,7 @@ doctor-backup-recent = la dernière : { $at }
 backups-first-why = Sans sauvegarde, vos 24 mots ne peuvent pas restaurer vos données.
 backups-today-none = Aucune sauvegarde n’a été faite sur cet ordinateur. Vos 24 mots seuls ne restaurent pas vos données.
 backups-today-old = Dernière sauvegarde : { $day }.
-backups-page-offer = Allod enregistre ici une sauvegarde peu après chaque modification, et garde la dernière de chaque jour jusqu’à { $days } jours.
+backups-page-offer = Allod enregistre ici une sauvegarde peu après chaque modification, et garde la première et la dernière de chaque jour jusqu’à { $days } jours.
 backups-page-choose = Choisir le dossier
 backups-page-which = Où enregistrer les sauvegardes ?
 backups-page-do = Sauvegarder ici

@@ -35,7 +35,15 @@ revoke-done = { $peer } no longer gets { $things }.
 revoke-done-undelivered = { $peer } won’t get { $things }. This device hadn’t sent it yet.
 revoke-still-lent = { $peer } can still read { $thing } because you lent it twice.
     .try = allod take-back { $grant }
-revoke-readable = { $peer } can read its copy until { $until } at the latest.
+revoke-readable = { $peer } stops reading by { $until }.
+order-revoked = { $peer } no longer gets your details for order { $order }.
+address-removal-loan = { $peer } no longer gets this address ({ $grant }).
+answer-proposed-lease = { $peer } asks to keep reading for { $days } { $days ->
+    [one] day
+   *[other] days
+ } after it last hears from you. You can choose another time with --lease.
+help-ask-lease = How many days you’d like to keep reading while they are offline, such as 60d
+help-request-answer-lease = How long they can read their copy while you are offline [default: as they ask, or 30d, or 90d in mode once]
 revoke-everything = You’ve taken everything back from { $peer }, including what another copy of your data has lent.
 revoke-everything-ask = This copy of your data may not list all your loans. Take everything back from { $peer }?
 revoke-limits = { $peer } may remember what it has already read.

@@ -35,6 +35,14 @@ revoke-done = { $peer } ne reçoit plus { $things }.
 revoke-done-undelivered = { $peer } ne reçoit pas { $things } : cet appareil n’avait encore rien envoyé.
 revoke-still-lent = { $peer } peut encore lire { $thing }, que vous aviez prêté deux fois.
     .try = allod take-back { $grant }
+order-revoked = { $peer } ne reçoit plus vos informations pour la commande { $order }.
+address-removal-loan = { $peer } ne recevra plus cette adresse ({ $grant }).
+answer-proposed-lease = { $peer } demande à pouvoir lire sa copie { $days } { $days ->
+    [one] jour
+   *[other] jours
+ } après votre dernier contact. Vous pouvez choisir un autre délai avec --lease.
+help-ask-lease = Combien de jours vous souhaitez pouvoir lire sans nouvelles de la personne, par exemple 60d
+help-request-answer-lease = Combien de temps sa copie reste lisible sans nouvelles de vous [par défaut : le délai demandé, sinon 30d, ou 90d en mode once]
 revoke-readable = { $peer } peut lire sa copie jusqu’au { $until } au plus tard.
 revoke-everything = Vous avez tout repris à { $peer }, y compris ce qu’une autre copie de vos données a prêté.
 revoke-everything-ask = Cette copie de vos données ne connaît peut-être pas tous vos prêts. Tout reprendre à { $peer } ?

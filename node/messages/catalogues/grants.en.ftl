@@ -58,9 +58,21 @@ bad-end = That date is in the past.
     .try = --until 30d
 bad-lease = --lease must be between { $least_s } and { $most_s } seconds.
     .try = --lease 7d
+revoke-no-date = Until { $peer } hears of this, it may go on reading its copy.
+bad-proposed-lease = In a request, --lease must be 1 to { $days } whole days.
+    .try = --lease 60d
+order-mode = An order needs a copy of your address, and a saved address is lent without later changes. Nothing was sent.
+    .try = the same command with --mode once
+order-too-long = The loan for an order can last { $days } days at most. Nothing was sent.
+    .try = --until 30d
+ask-lease = Pauses without contact
+ask-lease-days = after { $days } { $days ->
+    [one] day
+   *[other] days
+ }
+address-removal-order = { $peer } can no longer send order { $order } to this address.
 no-lease = { $mode ->
     [give] --lease doesn’t apply: what you give is theirs to keep.
-    [once] --lease doesn’t apply: what you lend once can be read until the loan ends.
    *[reference] --lease doesn’t apply: in this mode they don’t keep a copy.
  }
     .try = the same command without --lease, or with --mode follow
@@ -199,7 +211,7 @@ log-used = used { log-things } ({ $count } { $count ->
 ## Help.
 
 help-lend = Lend details to a company or a person, after showing them to you
-help-lend-lease = How long they can read their copy while you are offline [default: 7d]
+help-lend-lease = How long they can read their copy while you are offline [default: 30d, or 90d with --mode once]
 help-loans = List what you lend or borrow, see who used it, print receipts, or give it back
 help-loans-list = List what you lend and what is lent to you, as allod loans does
 help-loans-given = Only what you lend

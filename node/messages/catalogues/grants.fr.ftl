@@ -58,9 +58,21 @@ bad-end = Cette date est déjà passée.
     .try = --until 30d
 bad-lease = La durée de --lease doit être comprise entre { $least_s } et { $most_s } secondes.
     .try = --lease 7d
+revoke-no-date = Tant que { $peer } n’en sait rien, sa copie peut rester lisible.
+bad-proposed-lease = Dans une demande, --lease doit valoir de 1 à { $days } jours entiers.
+    .try = --lease 60d
+order-mode = Une commande a besoin d’une copie de votre adresse, et une adresse enregistrée se prête sans ses changements. Rien n’a été envoyé.
+    .try = la même commande avec --mode once
+order-too-long = Le prêt pour une commande dure { $days } jours au plus. Rien n’a été envoyé.
+    .try = --until 30d
+ask-lease = En sommeil sans contact
+ask-lease-days = après { $days } { $days ->
+    [one] jour
+   *[other] jours
+ }
+address-removal-order = { $peer } ne pourra plus envoyer la commande { $order } à cette adresse.
 no-lease = { $mode ->
     [give] --lease ne s’applique pas : ce qui est donné l’est pour de bon.
-    [once] --lease ne s’applique pas : dans ce mode, la copie reste lisible jusqu’à la fin du prêt.
    *[reference] --lease ne s’applique pas : dans ce mode, aucune copie n’est gardée.
  }
     .try = la même commande sans --lease, ou avec --mode follow
@@ -194,7 +206,7 @@ log-used = a utilisé { log-things } ({ $count } fois)
 ## Aide.
 
 help-lend = Prêter des informations à une entreprise ou à une personne, après les avoir affichées
-help-lend-lease = Combien de temps la copie reste lisible quand vous êtes hors ligne [par défaut : 7d]
+help-lend-lease = Combien de temps la copie reste lisible quand vous êtes hors ligne [par défaut : 30d, ou 90d avec --mode once]
 help-loans = Lister vos prêts et emprunts, voir leurs utilisations et leurs reçus, ou en rendre un
 help-loans-list = Lister vos prêts et ce qui vous est prêté, comme allod loans
 help-loans-given = Seulement ce que vous prêtez

@@ -523,6 +523,11 @@ import-skip-several-peers = { $records } { $records ->
     [one] record
    *[other] records
  } left out: this matches several customers ({ $fits }); keep it for one of them with allod peer account or allod peer rename, then import the file again
+import-skip-erasure = a customer had you delete it, but the program that made this file still has it, so delete it there too; to import it anyway, add --allow { SHELL($record) }
+import-skip-erasure-number = the customer with the number { $number } had you delete their data, but the program that made this file still has it, so delete it there too; to import it anyway, add --allow { SHELL($number) }
+import-erasure-row = A customer had you delete this. The program that made this file still has it, so delete it there too.
+import-erasure-anyway = Import anyway
+help-import-allow = For a company: import this record, or the rows with this customer number, although a customer had you delete them
 import-skip-about-other = held back: that record is about { $about }, but the row doesn’t say so; if the record is wrong, use allod set { SHELL($record) } --about, then import the file again
 import-skip-no-peer = { $records } { $records ->
     [one] record

@@ -518,6 +518,11 @@ import-skip-several-peers = { $records } { $records ->
     [one] fiche laissée
    *[other] fiches laissées
  } de côté : cela désigne plusieurs clients ({ $fits }) ; ne le laissez qu’à l’un d’eux avec allod peer account ou allod peer rename, puis importez de nouveau le fichier
+import-skip-erasure = un client vous l’a fait supprimer, mais le logiciel qui a créé ce fichier l’a encore : supprimez-la aussi là-bas ; pour l’importer quand même, ajoutez --allow { SHELL($record) }
+import-skip-erasure-number = le client numéro { $number } vous a fait supprimer ses données, mais le logiciel qui a créé ce fichier les a encore : supprimez-les aussi là-bas ; pour les importer quand même, ajoutez --allow { SHELL($number) }
+import-erasure-row = Un client vous a fait supprimer ces données. Le logiciel qui a créé ce fichier les a encore : supprimez-les aussi là-bas.
+import-erasure-anyway = Importer quand même
+help-import-allow = Pour une entreprise : importer cette fiche, ou les lignes portant ce numéro de client, même si un client les a fait supprimer
 import-skip-about-other = retenue : { $about ->
     [nobody] cette fiche ne concerne personne
     [everybody] cette fiche concerne tout le monde

@@ -88,6 +88,21 @@ status-store-value = { $kib } KiB
 status-index = Search index
 status-memory = Memory
 doctor-home-ok = only you can open it
+check-proxy = proxy
+doctor-proxy-ok = Allod reaches the internet only through { $via }
+doctor-proxy-failed = { $cause ->
+    [bad_proxy] The address of your SOCKS proxy isn’t valid.
+    [proxy_login] Your proxy { $via } wants a user name and password, which Allod doesn’t save.
+   *[other] Your proxy { $via } isn’t responding.
+ } Allod doesn’t go around it, so nothing reaches the internet, not even what you take back.
+    .try = { $cause ->
+        [proxy_login] put USER:PASSWORD@ before the proxy’s name in ALL_PROXY, then run allod doctor to pass it on
+       *[other] start the proxy, or correct ALL_PROXY and run allod doctor to pass it on; { connect-drop-socks }
+    }
+doctor-proxy-unsaved = Allod couldn’t save your choice of proxy, and would forget it when it stops: { $detail }
+    .try = make room on the disk, then run allod doctor again
+doctor-home-synced = { $program } seems to copy { $path }, and your data is in there. That can damage it, and if a second copy ever runs, all sharing stops.
+    .try = allod stop, then move Allod’s folder out of there, and name its new place with --home; only backups are safe in a synced folder
 doctor-home-open = Other users of this computer can open { $path } ({ SYSTEM() ->
     [windows] { $mode }
    *[unix] mode { $mode }

@@ -88,6 +88,21 @@ status-store-value = { $kib } Kio
 status-index = Index de recherche
 status-memory = Mémoire
 doctor-home-ok = personne d’autre n’y a accès
+check-proxy = proxy
+doctor-proxy-ok = Allod n’accède à Internet que par { $via }
+doctor-proxy-failed = { $cause ->
+    [bad_proxy] L’adresse de votre proxy SOCKS n’est pas valable.
+    [proxy_login] Votre proxy { $via } demande un identifiant et un mot de passe, qu’Allod n’enregistre pas.
+   *[other] Votre proxy { $via } ne répond pas.
+ } Allod ne le contourne pas : rien ne part sur Internet, pas même ce que vous reprenez.
+    .try = { $cause ->
+        [proxy_login] mettez IDENTIFIANT:MOTDEPASSE@ devant le nom du proxy dans ALL_PROXY, puis lancez allod doctor pour le transmettre
+       *[other] démarrez le proxy, ou corrigez ALL_PROXY et lancez allod doctor pour le transmettre ; { connect-drop-socks }
+    }
+doctor-proxy-unsaved = Allod n’a pas pu enregistrer votre choix de proxy, et l’oubliera à son arrêt : { $detail }
+    .try = faites de la place sur le disque, puis relancez allod doctor
+doctor-home-synced = { $program } semble copier { $path }, où se trouvent vos données. Cela peut les abîmer, et si une deuxième copie démarre, tout partage s’arrête.
+    .try = allod stop, puis sortez le dossier d’Allod de là, et indiquez son nouvel emplacement avec --home ; seules les sauvegardes ont leur place dans un dossier synchronisé
 doctor-home-open = D’autres utilisateurs de cet ordinateur ont accès à { $path } ({ SYSTEM() ->
     [windows] { $mode }
    *[unix] mode { $mode }

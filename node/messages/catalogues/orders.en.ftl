@@ -43,7 +43,11 @@ order-given-back = Given back on { $day }
 order-cannot-send = { $peer } can’t send your parcel without this.
 order-not-cancelled = It doesn’t cancel your order.
 order-label-made = The label has been made already.
-order-removed = Its Allod has removed your address.
+order-removed = Its Allod has removed your address for { $count ->
+    [one] order
+   *[other] orders
+ } { $orders }.
+order-goes-on = { $peer } still has your details for order { $order }.
 order-site-still-keeps = The website keeps your town and what you typed there.
 order-question = Did you place order { $number } at { $peer }?
 order-question-line = Asks whether you placed order { $number }

@@ -43,7 +43,11 @@ order-given-back = Prêt rendu le { $day }
 order-cannot-send = { $peer } ne peut pas envoyer votre colis sans ces informations.
 order-not-cancelled = Cela n’annule pas votre commande.
 order-label-made = L’étiquette est déjà faite.
-order-removed = Son Allod dit avoir supprimé votre adresse.
+order-removed = Son Allod dit avoir supprimé votre adresse pour { $count ->
+    [one] la commande
+   *[other] les commandes
+ } { $orders }.
+order-goes-on = { $peer } garde vos informations pour la commande { $order }.
 order-site-still-keeps = Le site garde votre ville et ce que vous y avez saisi.
 order-question = Avez-vous passé la commande { $number } chez { $peer } ?
 order-question-line = Demande si vous avez passé la commande { $number }

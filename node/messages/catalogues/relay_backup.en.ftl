@@ -31,10 +31,9 @@ relay-backup-shortened = To fit, it leaves out some of what { $peers } sent you.
 relay-backup-superseded = Another device has saved a newer backup at { $relay }, so this one has stopped. To replace that backup with this device’s data, choose the relay again.
 relay-backup-behind = Allod is updating your backup at { $relay }.
 relay-backup-failing = { $relay } can’t be reached, or won’t take your latest backup. The one there may lack recent changes, and contain what you’ve removed since. Allod will keep trying.
-relay-backup-too-large = Your data is now too large for { $relay }. Save a backup as a file instead. { $kept ->
-        [0] Don’t count on an older one there: Allod removes it once you remove or take back something.
-       *[other] The old one stays there until you next remove or take back something.
-    }
+relay-backup-without-files = To fit, it leaves out these original files: { $files }.
+relay-backup-too-large = Your data is now too large for { $relay }. Save a backup as a file instead.
+relay-backup-stays = The backup of { $day } stays there, with anything you’ve removed since.
 relay-backup-restored = Your backup at { $relay } hasn’t been updated since you restored your data. Choose a relay again, or remove that backup.
 relay-backup-thief = If your old device was stolen, whoever has it may have these 24 words too, and could read any new backup at a relay. In that case, take back your loans and set up Allod again with new words.
 relay-backup-deleting = { $relay } hasn’t confirmed that it removed your earlier backup. Allod will keep asking.
@@ -45,6 +44,7 @@ relay-backup-holds = It stays in your earlier backup at { $relay } until you rep
 relay-backup-news = Your backup
 relay-backup-news-deleting = A relay hasn’t confirmed removing an old one
 relay-backup-news-too-large = Too large for the relay, and out of date
+relay-backup-news-outgrown = Too large for the relay. The backup there is from { $day }.
 relay-backup-news-superseded = Another device has saved a newer backup
 relay-backup-news-behind = Out of date, and may hold what you removed
 relay-backup-file = Save a backup as a file

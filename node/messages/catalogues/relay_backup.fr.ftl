@@ -31,10 +31,9 @@ relay-backup-shortened = Faute de place, elle omet une partie des envois de { $p
 relay-backup-superseded = Un autre appareil a fait une sauvegarde plus récente sur { $relay } ; celui-ci n’en fait plus. Pour la remplacer par ses données, choisissez de nouveau ce relais.
 relay-backup-behind = Allod met à jour votre sauvegarde sur { $relay }.
 relay-backup-failing = { $relay } est injoignable ou refuse votre dernière sauvegarde. Celle qui s’y trouve peut être incomplète et contenir ce que vous avez retiré depuis. Allod va réessayer.
-relay-backup-too-large = Vos données sont maintenant trop volumineuses pour { $relay }. Enregistrez plutôt une sauvegarde dans un fichier. { $kept ->
-        [0] Ne comptez pas sur l’ancienne : Allod la retire dès que vous retirez ou reprenez quelque chose.
-       *[other] L’ancienne y reste jusqu’à ce que vous retiriez ou repreniez quelque chose.
-    }
+relay-backup-without-files = Faute de place, elle omet ces fichiers d’origine : { $files }.
+relay-backup-too-large = Vos données sont maintenant trop volumineuses pour { $relay }. Enregistrez plutôt une sauvegarde dans un fichier.
+relay-backup-stays = La sauvegarde du { $day } y reste, avec ce que vous avez retiré depuis.
 relay-backup-restored = Votre sauvegarde sur { $relay } n’est plus mise à jour depuis la restauration de vos données. Choisissez de nouveau un relais, ou retirez cette sauvegarde.
 relay-backup-thief = Si votre ancien appareil a été volé, la personne qui l’a connaît peut-être aussi ces 24 mots et pourrait lire toute nouvelle sauvegarde sur un relais. Dans ce cas, reprenez vos prêts et réinstallez Allod avec de nouveaux mots.
 relay-backup-deleting = { $relay } n’a pas confirmé le retrait de votre ancienne sauvegarde. Allod va le redemander.
@@ -45,6 +44,7 @@ relay-backup-holds = Votre ancienne sauvegarde sur { $relay } le contiendra tant
 relay-backup-news = Votre sauvegarde
 relay-backup-news-deleting = Un relais n’a pas confirmé la suppression d’une ancienne
 relay-backup-news-too-large = Trop volumineuse pour le relais, et pas à jour
+relay-backup-news-outgrown = Trop volumineuse pour le relais. Celle qui s’y trouve date du { $day }.
 relay-backup-news-superseded = Un autre appareil en a fait une plus récente
 relay-backup-news-behind = Pas à jour, peut contenir ce que vous avez retiré
 relay-backup-file = Enregistrer une sauvegarde dans un fichier

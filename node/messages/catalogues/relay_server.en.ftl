@@ -54,6 +54,8 @@ relay-install-not-root = Only the administrator can install a service.
     .try = sudo allod relay install { $name }
 relay-install-other = This computer already has a relay with another name. Nothing was changed.
     .try = use the name in { $file }
+relay-install-own-options = This relay doesn’t get its certificate from an authority by itself. Nothing was changed.
+    .try = put --acme into { $file }, then type the same command again
 relay-install-not-started = The relay didn’t start. It said: { $why }
     .try = if a web server has port 443, run the relay behind it, as “Use or run a relay” in the book says
 relay-install-no-certificate = { $name } got no certificate: { $why }
@@ -101,7 +103,7 @@ relay-server-link = { $state ->
 
 help-relay-install = Start a relay as a service on this Debian server, get its certificate, and test it
 help-relay-install-name = The name that points at this server, such as relay.example
-help-relay-install-acme = The ACME directory of another authority than Let’s Encrypt
+help-relay-install-acme = The ACME directory of another authority; without a URL, Let’s Encrypt
 help-relay-serve = Run a relay, which gets its own certificate, uses yours, or sits behind your HTTPS proxy
 help-relay-serve-acme = Get and renew a certificate from Let’s Encrypt or this ACME directory, and accept its terms
 help-relay-serve-url = The address people use to reach it, such as https://relay.example

@@ -54,6 +54,8 @@ relay-install-not-root = Seul l’administrateur peut installer un service.
     .try = sudo allod relay install { $name }
 relay-install-other = Cet ordinateur a déjà un relais sous un autre nom. Rien n’a été modifié.
     .try = utilisez le nom qui figure dans { $file }
+relay-install-own-options = Ce relais n’obtient pas lui-même son certificat auprès d’une autorité. Rien n’a été modifié.
+    .try = ajoutez --acme dans { $file }, puis relancez la même commande
 relay-install-not-started = Le relais n’a pas démarré. Son message : { $why }
     .try = si un serveur web occupe le port 443, placez le relais derrière lui, comme l’explique « Use or run a relay » dans le manuel
 relay-install-no-certificate = { $name } n’a pas obtenu de certificat : { $why }
@@ -101,7 +103,7 @@ relay-server-link = { $state ->
 
 help-relay-install = Installer un relais comme service sur ce serveur Debian, obtenir son certificat et le tester
 help-relay-install-name = Le nom qui mène à ce serveur, par exemple relay.example
-help-relay-install-acme = Le répertoire ACME d’une autre autorité que Let’s Encrypt
+help-relay-install-acme = Le répertoire ACME d’une autre autorité ; sans URL, Let’s Encrypt
 help-relay-serve = Faire tourner un relais, qui obtient son certificat, utilise le vôtre ou se place derrière votre proxy HTTPS
 help-relay-serve-acme = Obtenir et renouveler un certificat de Let’s Encrypt ou de ce répertoire ACME, et accepter ses conditions
 help-relay-serve-url = L’adresse à laquelle on le joint, par exemple https://relay.example

@@ -18,7 +18,9 @@ relocation-state-preparing = Allod has stopped working here, and your data isn�
     .try = wait a moment, or: allod device move cancel
 relocation-state-waiting = Allod has stopped working here, and is waiting for your new device.
 relocation-state-file = Allod has stopped working here. Take the file to your new device.
-    .try = once Allod is running there: allod device move erase
+    .try = once Allod is running there: allod device move erase; only if it never started there: allod device move cancel --force
+relocation-state-silent = { $relay } isn’t responding. Allod will keep trying.
+    .try = wait; only if Allod never started on your new device: allod device move cancel --force
 relocation-state-arrived = Your new device has taken over.
     .try = when you’ve done the following: allod device move erase
 relocation-state-erasing = Allod has moved to your new device. It will now stop and erase your data here.
@@ -29,12 +31,12 @@ relocation-code-not-drawn = { $why ->
     }
 relocation-file-written = Allod has stopped working here. Take { $file } to your new device, and open it there with allod device move in FILE. Once Allod is running there, erase it here with: allod device move erase
 relocation-key-written = This device’s key is { $key }. Take { $file } to your old device, and type there: allod device move out FILE --key KEYFILE
-relocation-revoked = Allod is moving, and your new device may not learn of this. Once it runs, take this back there too.
-    .try = allod device move
+relocation-cancelled-for = Allod has cancelled your move to another device, in order to take this back. The move’s code no longer works.
+    .try = to start the move again: allod device move out
 relocation-arrived = { $name } has moved to { $home }, with all data and loans.
 relocation-discarded = The copy on this computer has been removed.
 relocation-arrived-company = Customers reach you through your relays, or at your old address if this computer takes it over. Set up your employees’ page and the gateway’s certificate again, if you use them.
-relocation-arrived-next = Next, type allod start. If you made daily backups, choose their folder again with allod backup schedule FOLDER.
+relocation-arrived-next = Next, type allod start.
 
 ## Help.
 

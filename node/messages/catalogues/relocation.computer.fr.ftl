@@ -18,7 +18,9 @@ relocation-state-preparing = Allod ne fonctionne plus ici, et vos données ne so
     .try = patientez un instant, ou : allod device move cancel
 relocation-state-waiting = Allod ne fonctionne plus ici et attend votre nouvel appareil.
 relocation-state-file = Allod ne fonctionne plus ici. Apportez le fichier à votre nouvel appareil.
-    .try = une fois Allod lancé là-bas : allod device move erase
+    .try = une fois Allod lancé là-bas : allod device move erase ; seulement s’il n’y a jamais démarré : allod device move cancel --force
+relocation-state-silent = { $relay } ne répond pas. Allod continue d’essayer.
+    .try = patientez ; seulement si Allod n’a jamais démarré sur votre nouvel appareil : allod device move cancel --force
 relocation-state-arrived = Votre nouvel appareil a pris le relais.
     .try = quand vous aurez fait ce qui suit : allod device move erase
 relocation-state-erasing = Allod a été transféré sur votre nouvel appareil. Il va s’arrêter et effacer vos données ici.
@@ -29,12 +31,12 @@ relocation-code-not-drawn = { $why ->
     }
 relocation-file-written = Allod ne fonctionne plus ici. Apportez { $file } à votre nouvel appareil, et ouvrez-le avec allod device move in FICHIER. Une fois Allod lancé là-bas, effacez-le ici avec : allod device move erase
 relocation-key-written = La clé de cet appareil est { $key }. Apportez { $file } à votre ancien appareil, et tapez-y : allod device move out FICHIER --key CLÉ
-relocation-revoked = Allod est en cours de transfert, et votre nouvel appareil risque de l’ignorer. Dès qu’il tourne, reprenez aussi ce prêt là-bas.
-    .try = allod device move
+relocation-cancelled-for = Pour reprendre ce prêt, Allod a annulé votre transfert vers un autre appareil. Le code du transfert ne fonctionne plus.
+    .try = pour relancer le transfert : allod device move out
 relocation-arrived = Le transfert de { $name } vers { $home } est terminé, avec toutes les données et tous les prêts.
 relocation-discarded = La copie qui se trouvait sur cet ordinateur a été retirée.
 relocation-arrived-company = Vos clients vous joignent par vos relais, ou à votre ancienne adresse si cet ordinateur la reprend. Réglez de nouveau la page de vos employés et le certificat de la passerelle, si vous les utilisez.
-relocation-arrived-next = Tapez ensuite allod start. Si vous faisiez des sauvegardes quotidiennes, choisissez de nouveau leur dossier avec allod backup schedule DOSSIER.
+relocation-arrived-next = Tapez ensuite allod start.
 
 ## Aide.
 

@@ -1,11 +1,13 @@
 ## Moving Allod to another device: errors on the old one.
 
-relocation-under-way = Allod is moving to another device. Here you can only look at your data and take back loans.
+relocation-under-way = Allod is moving to another device. Here you can only look at your data, unless you cancel the move.
     .try = allod device move
 relocation-none = Allod isn’t moving to another device.
     .try = allod device move out
 relocation-over = Your new device has already taken over, so this can only be done there.
     .try = the same on your new device
+node-relocation-not-cancelled = Nothing was taken back, because Allod is moving and couldn’t cancel the move. Take it back on your new device.
+    .try = the same on your new device; if Allod isn’t running there: allod device move
 node-relocation-of-shard = This company’s data is in PostgreSQL, so there’s nothing to move. The new machine only needs to join that database.
     .try = allod admin store join --help
 node-relocation-by-login = Allod can only be moved from the computer that it runs on.
@@ -31,6 +33,10 @@ node-relocation-bad-code = This isn’t a complete code for a move. It starts wi
     .try = copy it again from your old device
 node-relocation-not-found = { $relay } has nothing under this code.
     .try = check the code, and that your old device still shows it
+node-relocation-proxy-unusable = This code only works through the proxy { $proxy }, which this device can’t use. The relay wasn’t contacted.
+    .try = cancel the move on your old device, and move your data as a file
+node-relocation-proxy-login = The proxy { $proxy } needs your user name and password. Enter the code again, with those in place of USER:PASSWORD.
+    .try = allod device move in
 node-relocation-used = Another device has already used this code.
     .try = Allod on that device; if a copy was left here: allod device move erase
 node-relocation-cancelled = This move was cancelled on your old device.
@@ -63,6 +69,7 @@ node-relocation-unread = The file couldn’t be read: { $detail }.
 ## Both the terminal and the page.
 
 relocation-cancelled = The move has been cancelled. Allod is running here again.
+relocation-proxy = Your new device will only contact the relay through your proxy { $proxy }, so that proxy must work there too. A phone can’t use it, and needs a file instead.
 relocation-repeat = Your new device may not know what you took back from { $peers } during the move. Take it back there too.
 relocation-state-unreachable = { $relay } isn’t responding. Allod will keep trying.
 
@@ -95,7 +102,8 @@ relocation-iphone-paste = Open Allod from its icon, and paste the code
 relocation-cancel = Cancel the move
 relocation-file-title = Take this file to your new device
 relocation-file-key = Check that it shows the same key: { $key }
-relocation-take-back = Take back a loan now
+relocation-take-back = Cancel the move and take back a loan
+relocation-cancels = This cancels your move to another device
 relocation-runs-there = Allod is running on my new device
 relocation-erase-line = This erases all your data on this device, and can’t be undone.
 relocation-erase = Erase it here

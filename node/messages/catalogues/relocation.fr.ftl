@@ -1,11 +1,13 @@
 ## Transférer Allod sur un autre appareil : erreurs sur l’ancien.
 
-relocation-under-way = Allod est en cours de transfert vers un autre appareil. Ici, vous pouvez seulement consulter vos données et reprendre des prêts.
+relocation-under-way = Allod est en cours de transfert vers un autre appareil. Ici, vous pouvez seulement consulter vos données, à moins d’annuler le transfert.
     .try = allod device move
 relocation-none = Aucun transfert vers un autre appareil n’est en cours.
     .try = allod device move out
 relocation-over = Votre nouvel appareil a déjà pris le relais : cela ne peut se faire que là-bas.
     .try = la même chose sur votre nouvel appareil
+node-relocation-not-cancelled = Rien n’a été repris, car Allod est en cours de transfert et n’a pas pu l’annuler. Reprenez ce prêt sur votre nouvel appareil.
+    .try = la même chose sur votre nouvel appareil ; si Allod n’y fonctionne pas : allod device move
 node-relocation-of-shard = Les données de cette entreprise sont dans PostgreSQL : il n’y a rien à transférer. La nouvelle machine n’a qu’à rejoindre cette base.
     .try = allod admin store join --help
 node-relocation-by-login = Allod ne se transfère que depuis l’ordinateur sur lequel il tourne.
@@ -31,6 +33,10 @@ node-relocation-bad-code = Ce n’est pas un code de transfert complet. Il comme
     .try = copiez-le de nouveau depuis votre ancien appareil
 node-relocation-not-found = { $relay } n’a rien sous ce code.
     .try = vérifiez le code, et que votre ancien appareil l’affiche toujours
+node-relocation-proxy-unusable = Ce code ne fonctionne qu’à travers le proxy { $proxy }, que cet appareil ne peut pas utiliser. Le relais n’a pas été contacté.
+    .try = annulez le transfert sur votre ancien appareil, et transférez vos données par fichier
+node-relocation-proxy-login = Le proxy { $proxy } demande votre identifiant et votre mot de passe. Saisissez de nouveau le code, en les mettant à la place de USER:PASSWORD.
+    .try = allod device move in
 node-relocation-used = Un autre appareil a déjà utilisé ce code.
     .try = Allod sur cet appareil ; s’il reste une copie ici : allod device move erase
 node-relocation-cancelled = Ce transfert a été annulé sur votre ancien appareil.
@@ -63,6 +69,7 @@ node-relocation-unread = Impossible de lire le fichier : { $detail }.
 ## Le terminal et la page.
 
 relocation-cancelled = Le transfert est annulé. Allod fonctionne de nouveau ici.
+relocation-proxy = Votre nouvel appareil ne contactera le relais qu’à travers votre proxy { $proxy }, qui doit donc y fonctionner aussi. Un téléphone ne peut pas l’utiliser : passez alors par un fichier.
 relocation-repeat = Votre nouvel appareil ignore peut-être ce que vous avez repris à { $peers } pendant le transfert. Reprenez-le aussi là-bas.
 relocation-state-unreachable = { $relay } ne répond pas. Allod continue d’essayer.
 
@@ -95,7 +102,8 @@ relocation-iphone-paste = Ouvrez Allod par son icône et collez le code
 relocation-cancel = Annuler le transfert
 relocation-file-title = Apportez ce fichier à votre nouvel appareil
 relocation-file-key = Vérifiez qu’il affiche la même clé : { $key }
-relocation-take-back = Reprendre un prêt maintenant
+relocation-take-back = Annuler le transfert et reprendre un prêt
+relocation-cancels = Cela annule votre transfert vers un autre appareil
 relocation-runs-there = Allod fonctionne sur mon nouvel appareil
 relocation-erase-line = Allod effacera toutes vos données de cet appareil, sans retour possible.
 relocation-erase = Effacer ici

@@ -29,6 +29,7 @@ restore-renew = Keep backing up at this relay
 restore-renew-how = Untick if someone else can unlock your old phone. They could read new backups.
 restore-resume-title = Resume your loans?
 restore-resume-line = Each loan then waits until the company confirms it’s you, or for three days. Taking back works at once.
+restore-loans-unknown = These are the loans in your backup. Later ones aren’t listed, and a loan that you took back since may be listed again.
 restore-resume-all = Resume all
 restore-resumed = You’ve chosen to resume your loans.
 restore-waiting = Waiting

@@ -29,6 +29,7 @@ restore-renew = Continuer à sauvegarder sur ce relais
 restore-renew-how = Décochez si quelqu’un peut déverrouiller votre ancien téléphone : il lirait vos nouvelles sauvegardes.
 restore-resume-title = Relancer vos prêts ?
 restore-resume-line = Chaque prêt attend ensuite que l’entreprise confirme que c’est vous, ou trois jours. Vous pouvez reprendre tout de suite.
+restore-loans-unknown = Ce sont les prêts de votre sauvegarde. Les plus récents n’y figurent pas, et un prêt repris depuis peut y figurer encore.
 restore-resume-all = Tout relancer
 restore-resumed = Vous avez choisi de relancer vos prêts.
 restore-waiting = En attente

@@ -92,7 +92,7 @@ topic-assistants-text =
     An assistant borrows for an hour, or up to 24 if you confirm. You see each time it reads. The reason that it gives is its own, and Allod can’t check it.
     While one is connected, Allod asks for your passphrase when you open this page, when you lend, and before another program gets access.
     A rule answers without asking you. It only lends again what you lent that company yourself, and never anything sensitive. Its loans appear on Today.
-    A short answer, such as “18 or over”, is worked out from your data on the first of the month. It’s rounded and not proven, and the data stays with you. Once sent, it stays the same for everyone until the month ends.
+    A short answer, such as “18 or over”, is worked out from your data on the first of the month. It’s rounded and not proven, and the data stays with you. Once sent, a figure from your statements stays the same for everyone until the month ends.
 
 topic-customers = Customers’ details
 topic-customers-text =

@@ -92,7 +92,7 @@ topic-assistants-text =
     Un assistant emprunte pour une heure, ou jusqu’à 24 si vous le confirmez. Vous voyez chacune de ses lectures. La raison qu’il donne vient de lui, et Allod ne peut pas la vérifier.
     Tant qu’il est relié, Allod demande votre phrase de passe à l’ouverture de cette page, quand vous prêtez, et avant l’accès d’un autre programme.
     Une règle répond sans vous consulter. Elle ne reprête que ce que vous avez vous-même prêté à cette entreprise, et jamais rien de sensible. Ses prêts figurent dans Aujourd’hui.
-    Une réponse courte, comme « 18 ans ou plus », est calculée d’après vos données le premier du mois. Elle est arrondie et sans preuve, et les données restent chez vous. Une fois envoyée, elle reste la même pour tous jusqu’à la fin du mois.
+    Une réponse courte, comme « 18 ans ou plus », est calculée d’après vos données le premier du mois. Elle est arrondie et sans preuve, et les données restent chez vous. Une fois envoyé, un chiffre tiré de vos relevés reste le même pour tous jusqu’à la fin du mois.
 
 topic-customers = Les informations des clients
 topic-customers-text =

@@ -499,6 +499,12 @@ fn rank_addresses(addresses: &[String], allows_loopback: bool) -> VecDeque<Multi
         .collect()
 }
 
+/// Whether a dial of this address would go around a SOCKS proxy. No proxy carries QUIC.
+pub(super) fn goes_around_proxy(address: &Multiaddr) -> bool {
+    matches!(address.iter().nth(1), Some(Protocol::Udp(_)))
+        && reach::ip_of(address).is_some_and(|ip| !system_proxy::allows_direct(&ip.to_string()))
+}
+
 /// Ranks a permitted address, 0 for QUIC and 1 for TCP, and returns it without its peer id. Returns
 /// `None` for any other address.
 fn rank_address(address: &Multiaddr, allows_loopback: bool) -> Option<(u8, Multiaddr)> {
@@ -518,8 +524,7 @@ fn rank_address(address: &Multiaddr, allows_loopback: bool) -> Option<(u8, Multi
     if !reach::may_be_dialled(ip, port, allows_loopback) {
         return None;
     }
-    // No proxy carries QUIC.
-    if rank == 0 && !system_proxy::allows_direct(&ip.to_string()) {
+    if goes_around_proxy(&bare) {
         return None;
     }
 

@@ -84,7 +84,7 @@ impl Discovery {
 
     /// Asks the local networks for their announcements, in place of a browse that is under way.
     pub(super) fn browse(&mut self) {
-        self.browse = JoinSet::new();
+        self.stop_browsing();
         let interfaces = local_interfaces().into_iter();
         let usable = interfaces.filter(Interface::is_oper_up);
         for socket in usable
@@ -93,6 +93,11 @@ impl Discovery {
         {
             self.browse.spawn(browse(socket, self.sender.clone()));
         }
+    }
+
+    /// Ends the browse that is under way.
+    pub(super) fn stop_browsing(&mut self) {
+        self.browse = JoinSet::new();
     }
 
     /// Waits for the next browse of somebody else, or the next announcement that ours finds.

@@ -9,6 +9,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_connect::system_proxy;
 use allod_platform::bucket::Bucket;
 use futures::StreamExt;
 use libp2p::{
@@ -281,6 +282,8 @@ impl SwarmLoop {
             NetworkCommand::Close { link } => self.close_link(link),
             NetworkCommand::Publish { topic, bytes } => self.publish_hint(topic, bytes),
             NetworkCommand::Subscribe { topics } => self.subscribe(&topics),
+            // A SOCKS proxy may be Tor, whose user shows herself to no network.
+            NetworkCommand::Discovery(_) if system_proxy::uses_socks() => {}
             NetworkCommand::Discovery(DiscoveryAction::Browse) => self.discovery.browse(),
             NetworkCommand::Discovery(DiscoveryAction::Announce(announcement)) => {
                 self.discovery.announce(&announcement);
@@ -291,6 +294,10 @@ impl SwarmLoop {
                 self.is_expected_new = true;
             }
             NetworkCommand::ProxyChanged => {
+                if system_proxy::uses_socks() {
+                    self.discovery.stop_browsing();
+                    self.close_all_links();
+                }
                 self.on_change(Instant::now());
                 self.advance_dials(Instant::now());
             }

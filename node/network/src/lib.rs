@@ -209,7 +209,7 @@ pub enum NetworkCommand {
     /// for the handshake.
     Expect { addresses: Vec<String> },
     /// The system's proxy is another one. That counts as a change of the network, so
-    /// [`NetworkEvent::Changed`] follows.
+    /// [`NetworkEvent::Changed`] follows. If it is a SOCKS proxy, all links end first.
     ProxyChanged,
     /// Whether new incoming connections are accepted. A rejected one fails its dial, which goes on
     /// to the next address.

@@ -190,11 +190,12 @@ pub(super) fn is_permitted(address: &Multiaddr, private: &PrivateAddresses) -> b
         return true;
     }
 
-    let Some(known) = network else {
-        return false;
-    };
-    let is_for_revocation = *excepted == Some(address.to_string());
-    known.is_same_as(&route.network) || (is_for_revocation && route.may_carry_revocation(known))
+    // A private address is dialled directly, so behind a proxy only her own network may see that.
+    let is_for_revocation = *excepted == Some(address.to_string()) && !allod_connect::system_proxy::uses_socks();
+    is_for_revocation
+        || network
+            .as_ref()
+            .is_some_and(|known| known.is_same_as(&route.network))
 }
 
 /// A private address, or a public IPv4 one in our own subnet, with the network through which it is
@@ -258,19 +259,6 @@ impl Route {
             Hop::Router
         };
         Some(Self { network, hop })
-    }
-
-    /// Whether a revocation may go this way to the address at which a peer has answered in the
-    /// `known` network. A stranger's network would recognise us by that address and its port.
-    fn may_carry_revocation(&self, known: &LocalNetwork) -> bool {
-        let has_same_router = known.router.is_some() && known.router == self.network.router;
-        match self.hop {
-            Hop::Tunnel => true,
-            // A peer in our subnet announces itself, so no guess is needed.
-            Hop::Direct => has_same_router,
-            // No announcement passes a router, and the known one may have been replaced.
-            Hop::Router => has_same_router || known.subnet == self.network.subnet,
-        }
     }
 }
 
@@ -470,38 +458,6 @@ mod tests {
             [true, true, false, false]
         );
         assert!(is_neighbour([127, 9, 9, 9].into()));
-    }
-
-    #[test]
-    fn a_revocation_shows_a_private_address_to_no_strangers_subnet_or_router() {
-        let network = |subnet: u8, router: Option<u8>| LocalNetwork {
-            own_address: [192, 168, subnet, 20].into(),
-            subnet: [192, 168, subnet, 0].into(),
-            router: router.map(|number| [number; 6]),
-        };
-        let known = [network(50, Some(1)), network(50, None)];
-        let cases = [
-            ("a café", Hop::Router, 60, Some(2), [false, false]),
-            ("an unknown router", Hop::Router, 60, None, [false, false]),
-            ("a new router", Hop::Router, 50, Some(2), [true, true]),
-            ("another subnet", Hop::Router, 51, Some(1), [true, false]),
-            ("a café's subnet", Hop::Direct, 50, Some(2), [false, false]),
-            ("no known router", Hop::Direct, 50, None, [false, false]),
-            ("the shop's subnet", Hop::Direct, 52, Some(1), [true, false]),
-            ("a VPN", Hop::Tunnel, 8, None, [true, true]),
-        ];
-
-        for (place, hop, subnet, router, want) in cases {
-            let network = network(subnet, router);
-            let route = Route { network, hop };
-            assert_eq!(
-                known
-                    .each_ref()
-                    .map(|known| route.may_carry_revocation(known)),
-                want,
-                "{place}"
-            );
-        }
     }
 
     #[test]

@@ -216,6 +216,7 @@ async fn read_answer(
             .end(loan.ending)
             .until(loan.until)
             .mode(loan.mode)
+            .lease_s(loan.lease_s)
     }))
 }
 

@@ -254,7 +254,11 @@ async fn take_back(context: PageContext, form: FormData) -> PageResult {
     let asked = context
         .call_or_redirect(RevokeOnDevice::new(form.value("loan")), "/companies")
         .await?;
-    Ok(context.redirect_with_message("/companies", say_about(asked.message_id(), &asked.device)))
+    let said = html! {
+        (say_about(asked.message_id(), &asked.device))
+        @if asked.move_cancelled { " " (say("relocation-cancelled")) }
+    };
+    Ok(context.redirect_with_message("/companies", said))
 }
 
 async fn block_sheet(context: PageContext, query: FormData) -> PageResult {

@@ -146,6 +146,8 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
         &context, peer, &given, &selectors,
     ));
 
+    consequences.extend(context.cancelled_move_row().await?);
+
     let mut hidden = vec![("from", peer)];
     if !loans.is_empty() {
         hidden.extend(ending.iter().map(|grant| ("loan", grant.grant.as_str())));
@@ -293,9 +295,13 @@ impl Revocation<'_> {
                 .line(obstacle.unwrap_or_default());
         }
 
-        let lease = timestamp_of(lease_end).map(|day| say(msg!("page-taken-until", day)));
-        consequence(Icon::Clock, say_about("page-taken-waiting", peer))
-            .line(obstacle.or(lease).unwrap_or_default())
+        let has_copy = |grant: &GrantJson| grant.mode.known().is_some_and(|mode| mode.is_leased());
+        let lease = match timestamp_of(lease_end) {
+            Some(day) => say(msg!("page-taken-until", day)),
+            None if self.grants.iter().any(has_copy) => say_about("revoke-no-date", peer),
+            None => Html::default(),
+        };
+        consequence(Icon::Clock, say_about("page-taken-waiting", peer)).line(obstacle.unwrap_or(lease))
     }
 }
 
@@ -332,6 +338,7 @@ async fn show_progress(context: PageContext, query: FormData) -> PageResult {
     let mut other_orders = Vec::new();
     if grants.iter().any(|grant| grant.parcel.is_some()) {
         other_orders = context.load_given_grants(Some(peer)).await?;
+        leftovers.extend(orders::going_on(peer, &other_orders));
         other_orders.retain(|grant| grant.parcel.as_ref().is_some_and(|it| it.labelled));
     }
     let known = grants.iter().chain(&other_orders);

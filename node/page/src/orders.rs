@@ -125,13 +125,23 @@ pub fn before_taking_back(peer: &str, ending: &[&GrantJson]) -> Vec<Row> {
     consequences
 }
 
+/// Says that the loans of the open orders among these go on.
+pub fn going_on(peer: &str, loans: &[GrantJson]) -> Vec<Row> {
+    let open = loans.iter().filter(|loan| loan.is_open());
+    open.filter_map(GrantJson::order_name)
+        .map(|order| consequence(Icon::Truck, msg!("order-goes-on", peer, order)))
+        .collect()
+}
+
 /// Says what stays of the orders among these loans. `is_removed` says that the shop has confirmed
 /// that it removed its copies.
 pub fn leftovers(loans: &[&GrantJson], is_removed: bool) -> Vec<Row> {
     let mut leftovers = Vec::new();
-    if loans.iter().any(|loan| loan.parcel.is_some()) {
+    let names = Vec::from_iter(loans.iter().filter_map(|loan| loan.order_name()));
+    if !names.is_empty() {
         leftovers.push(if is_removed {
-            consequence(Icon::Shop, "order-removed").line("order-site-still-keeps")
+            let removed = msg!("order-removed", count = names.len(), orders = names.join(", "));
+            consequence(Icon::Shop, removed).line("order-site-still-keeps")
         } else {
             consequence(Icon::Shop, "order-site-still-keeps")
         });

@@ -36,6 +36,9 @@ fn state(backup: &RelayBackupJson) -> Html {
         @if !backup.shortened.is_empty() {
             " " (msg!("relay-backup-shortened", peers = join_short_names(&backup.shortened)))
         }
+        @if !backup.files_left_out.is_empty() {
+            " " (msg!("relay-backup-without-files", files = join_short_names(&backup.files_left_out)))
+        }
         @for relay in &backup.deleting { " " (failure_text(msg!("relay-backup-deleting", relay))) }
     }
 }
@@ -48,12 +51,10 @@ pub fn live_state(backup: &RelayBackupJson) -> Html {
 }
 
 fn describe_state(backup: &RelayBackupJson) -> Html {
-    let kept = u64::from(backup.last.is_some());
-    say(msg!(
-        backup.message_id(),
-        relay = backup.relay.as_text(),
-        kept
-    ))
+    html! {
+        (msg!(backup.message_id(), relay = backup.relay.as_text()))
+        @if let Some(at) = backup.outgrown_at() { " " (msg!("relay-backup-stays", day = at.0)) }
+    }
 }
 
 async fn choice_sheet(context: PageContext) -> PageResult {
@@ -184,7 +185,9 @@ pub async fn holding(context: &PageContext) -> Html {
 
     let is_renewed = !matches!(
         backup.state.known(),
-        Some(RelayBackupState::Restored | RelayBackupState::Superseded)
+        Some(
+            RelayBackupState::Restored | RelayBackupState::Superseded | RelayBackupState::TooLarge
+        )
     );
     let id = if is_renewed {
         "relay-backup-replaced"
@@ -207,6 +210,10 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
         Some(RelayBackupState::TooLarge) => ("relay-backup-news-too-large", "/settings#copies"),
         Some(RelayBackupState::Superseded) => ("relay-backup-news-superseded", HERE),
         _ => ("relay-backup-news-behind", HERE),
+    };
+    let line = match backup.outgrown_at() {
+        Some(at) => say(msg!("relay-backup-news-outgrown", day = at.0)),
+        None => say(line),
     };
     let item = NewsItem::new(Rank::Waits, "relay-backup-news", path, line)
         .icon(Icon::Upload)

@@ -170,10 +170,11 @@ async fn under_way(context: &PageContext, relocation: &RelocationJson) -> PageRe
     let can_check = [RelocationState::Preparing, RelocationState::Waiting]
         .iter()
         .any(|state| relocation.state == *state);
-    let mut ways_out = Card::untitled().part(render_loans(context).await?);
-    if !can_check {
-        ways_out = ways_out.part(render_forced_ends(context));
-    }
+    let ways_out = if can_check {
+        render_loans(context).await?
+    } else {
+        render_forced_ends(context)
+    };
 
     let changed = Url::new(CHANGED).with_param("state", relocation.state.as_str());
     context.sheet(title).show(html! {
@@ -181,8 +182,9 @@ async fn under_way(context: &PageContext, relocation: &RelocationJson) -> PageRe
         @if relocation.state == RelocationState::Unreachable {
             (Notice::warning(msg!("relocation-state-unreachable", relay)))
         }
+        @if let Some(proxy) = &relocation.proxy { (footnote(msg!("relocation-proxy", proxy))) }
         (render_repeats(relocation))
-        (ways_out)
+        (Card::untitled().part(ways_out))
         @if can_check { (context.form(CANCEL, secondary_submit("relocation-cancel"))) }
     })
 }
@@ -236,7 +238,7 @@ fn render_repeats(relocation: &RelocationJson) -> Html {
     }
 }
 
-/// Lists the companies that hold something, since taking back must not wait for a move.
+/// Lists the companies that hold something. Taking back cancels the move, and need not wait for it.
 async fn render_loans(context: &PageContext) -> Result<Html, PageError> {
     if context.is_company() {
         return Ok(Html::default());

@@ -67,6 +67,7 @@ async fn resume_sheet(context: PageContext) -> PageResult {
     context.sheet("restore-resume-title").show(html! {
         (headline("restore-resume-title"))
         (card(rows(holdings.iter().map(holding_row))))
+        (footnote("restore-loans-unknown"))
         (context.form(HERE, html! {
             @for holding in &holdings { (hidden_field("peer", &holding.peer)) }
             (decision("restore-resume-line", no, main_button("restore-resume-all")))

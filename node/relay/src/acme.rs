@@ -8,7 +8,8 @@ mod order;
 mod transport;
 
 use std::{
-    fs, io,
+    fs::{self, File},
+    io::{self, BufRead, BufReader},
     path::{Path, PathBuf},
     sync::{Arc, Mutex},
     time::{Duration, SystemTime},
@@ -29,6 +30,8 @@ use self::order::{CHALLENGE_PROTOCOL, OrderError};
 pub const LETS_ENCRYPT: &str = "https://acme-v02.api.letsencrypt.org/directory";
 /// The file in the home that says why the last order failed.
 const PROBLEM_FILE: &str = "certificate-problem.txt";
+/// Begins the first line of a certificate's file, which names the directory that it came from.
+const ORIGIN_LINE: &str = "Ordered at ";
 /// The pause after a first failure, which then doubles. Let's Encrypt allows five failures an hour.
 const RETRY_MIN: Duration = Duration::from_secs(5 * 60);
 const RETRY_MAX: Duration = Duration::from_secs(6 * 3_600);
@@ -41,15 +44,17 @@ pub fn certificate_problem(home: &Path) -> Option<String> {
     fs::read_to_string(home.join(PROBLEM_FILE)).ok()
 }
 
-/// Whether the relay in this home has a certificate from an authority that has not expired.
+/// Whether the relay in this home has a certificate from the authority at `directory` that has not
+/// expired.
 #[must_use]
-pub fn has_certificate(home: &Path) -> bool {
-    let files = fs::read_dir(home).into_iter().flatten().flatten();
-    files
-        .map(|entry| entry.path())
-        .filter(|path| path.extension().is_some_and(|extension| extension == "pem"))
-        .filter_map(|path| Issued::load(&path))
-        .any(|issued| issued.validity.until > SystemTime::now())
+pub fn has_certificate(home: &Path, directory: &str) -> bool {
+    Issued::load(&certificate_file(home, directory), directory)
+        .is_some_and(|issued| issued.validity.until > SystemTime::now())
+}
+
+fn certificate_file(home: &Path, directory: &str) -> PathBuf {
+    let authority = host_of(directory).unwrap_or_default();
+    home.join(format!("certificate-{authority}.pem"))
 }
 
 /// A certificate that the relay orders by itself.
@@ -57,7 +62,7 @@ pub(crate) struct ManagedCertificate {
     name: String,
     directory: String,
     /// It has the key and the chain, so that a crash can't leave them apart. Its name has the
-    /// authority's host, so that a trial's certificate is never taken for a real one.
+    /// authority's host, and its first line the directory, so that a trial's certificate is never taken for a real one.
     file: PathBuf,
     problem_file: PathBuf,
     current: Mutex<Option<Issued>>,
@@ -99,7 +104,17 @@ impl Validity {
 }
 
 impl Issued {
-    fn load(file: &Path) -> Option<Self> {
+    /// Loads a certificate, unless its file names another directory.
+    fn load(file: &Path, directory: &str) -> Option<Self> {
+        let first_line = BufReader::new(File::open(file).ok()?)
+            .lines()
+            .next()?
+            .ok()?;
+        let origin = first_line.strip_prefix(ORIGIN_LINE);
+        if origin.is_some_and(|origin| origin != directory) {
+            return None;
+        }
+
         let certificate = Certificate::load(file.to_owned(), file.to_owned()).ok()?;
         Some(Self {
             validity: Validity::of(&certificate)?,
@@ -111,8 +126,7 @@ impl Issued {
 impl ManagedCertificate {
     /// Takes up the certificate that the home has from the authority at `directory`, if any.
     pub(crate) fn open(home: &Path, name: &str, directory: &str) -> Self {
-        let authority = host_of(directory).unwrap_or_default();
-        let file = home.join(format!("certificate-{authority}.pem"));
+        let file = certificate_file(home, directory);
         let problem_file = home.join(PROBLEM_FILE);
         // It is about an earlier run.
         let _ = fs::remove_file(&problem_file);
@@ -120,7 +134,7 @@ impl ManagedCertificate {
         Self {
             name: name.to_owned(),
             directory: directory.to_owned(),
-            current: Mutex::new(Issued::load(&file)),
+            current: Mutex::new(Issued::load(&file, directory)),
             file,
             problem_file,
             challenge: Mutex::default(),
@@ -186,9 +200,10 @@ impl ManagedCertificate {
     async fn renew(&self) -> Result<(), OrderError> {
         let offer = |config| *locked(&self.challenge) = Some(config);
         let pem = order::order(&self.directory, &self.name, offer).await?;
-        replace_file(&self.file, pem.as_bytes())?;
+        let origin = format!("{ORIGIN_LINE}{}\n", self.directory);
+        replace_file(&self.file, &[origin.as_bytes(), pem.as_bytes()].concat())?;
 
-        let issued = Issued::load(&self.file).ok_or(OrderError::Unusable)?;
+        let issued = Issued::load(&self.file, &self.directory).ok_or(OrderError::Unusable)?;
         *locked(&self.current) = Some(issued);
         // Without this, a wrong clock would order without pause.
         if self.until_renewal().is_zero() {

@@ -7,7 +7,7 @@
 use std::time::Duration;
 
 use allod_core::relay::json::BACKUP_MAX_BYTES;
-use allod_protocol::model::limits::{self, QUOTES_PER_SELLER_MAX, RELAYED_SMALL_BYTES};
+use allod_protocol::model::limits::{self, LEASE_MAX, QUOTES_PER_SELLER_MAX, RELAYED_SMALL_BYTES};
 
 /// A bound that a refusal names, and that `GET /v1/relay` lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -230,6 +230,9 @@ pub const OVERFLOW_OPENINGS_A_NETWORK: u64 = 8;
 /// A card may be this much larger than the space that it was given. That is one more relay or
 /// address, with its padding.
 pub const CARD_GRACE_BYTES: usize = 1_024;
+/// A sender may have this much unread in a mailbox that others have filled with frames, until the
+/// mailbox has twice its size. A call and a pairing fit, and blocking them takes 66 addresses.
+pub const SENDER_SAFE_FRAME_BYTES: u64 = 64 << 10;
 /// The largest post that a pass holds. A recall is padded to 16 KiB at most.
 pub const RECALL_POST_MAX_BYTES: usize = 17 << 10;
 /// The passes that one mailbox keeps reserved, at itself and at its owner's counters. Two passes at
@@ -264,8 +267,11 @@ pub const DAY: Duration = Duration::from_secs(86_400);
 pub const FRAME_LIFE: Duration = Duration::from_secs(30);
 /// How long a mailbox stores a choice.
 pub const CHOICE_LIFE: Duration = Duration::from_secs(3_600);
-/// How long a mailbox stores a relayed message or an opening.
-pub const RELAYED_LIFE: Duration = Duration::from_secs(30 * 86_400);
+/// How long a mailbox stores a small relayed message or opening. It may be a revocation, so it
+/// outlives the longest lease, with a day to spare for wrong clocks.
+pub const SMALL_POST_LIFE: Duration = LEASE_MAX.saturating_add(DAY);
+/// How long it stores a larger one. A revocation in it also travels in a recall, which is small.
+pub const LARGE_POST_LIFE: Duration = Duration::from_secs(30 * 86_400);
 /// A shard gets no new customers once its card is this much older than another's. It files one
 /// every hour.
 pub const SHARD_SILENCE: Duration = Duration::from_secs(2 * 3_600);
@@ -273,8 +279,9 @@ pub const SHARD_SILENCE: Duration = Duration::from_secs(2 * 3_600);
 pub const RESTORED_CARD_LIFE: Duration = DAY;
 /// A quote outlives its quote request by this long, for a person who was away on the last day.
 pub const QUOTE_GRACE: Duration = Duration::from_secs(7 * 86_400);
-/// A mailbox that nobody reads or renews for this many days is removed.
-pub const MAILBOX_UNREAD_DAYS: i64 = 90;
+/// A mailbox that nobody reads or renews for this many days is removed. Every lease that its
+/// owner has read there is over by then.
+pub const MAILBOX_UNREAD_DAYS: i64 = (SMALL_POST_LIFE.as_secs() / DAY.as_secs()).cast_signed();
 /// A board tells for this long that an item is gone. A reader that was last up to date before
 /// yesterday starts over.
 pub const GONE_LISTED_FOR: Duration = Duration::from_secs(2 * 86_400);
@@ -382,4 +389,13 @@ pub const GAP_PAUSE: (Duration, Duration) =
 /// [`WEIGHT_MIN_BYTES`].
 pub(crate) fn weight(body: &[u8]) -> u64 {
     body.len().max(WEIGHT_MIN_BYTES) as u64
+}
+
+/// How long a mailbox stores this relayed message or opening.
+pub(crate) const fn post_life(body: &[u8]) -> Duration {
+    if body.len() <= RELAYED_SMALL_BYTES {
+        SMALL_POST_LIFE
+    } else {
+        LARGE_POST_LIFE
+    }
 }

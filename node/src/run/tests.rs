@@ -608,6 +608,7 @@ async fn a_restored_home_is_the_one_that_was_backed_up_and_misses_its_store() {
         home: other.clone(),
         engine: allod_store::EngineName::default(),
         path: "backup".to_owned(),
+        folder: None,
         phrase: home.phrase.clone().into(),
         passphrase: None,
     };
@@ -637,6 +638,7 @@ async fn nothing_is_restored_under_a_passphrase_that_is_none() {
         home: other.clone(),
         engine: allod_store::EngineName::default(),
         path: "backup".to_owned(),
+        folder: None,
         phrase: home.phrase.clone().into(),
         passphrase: Some(String::new().into()),
     };

@@ -162,7 +162,7 @@ fn what_is_not_there_is_said_before_it_is_answered() {
     let world = World::new(Engine::Sled);
     let (alice, shop, names) = alice_and_shop(&world);
     shop.run(&format!(
-        "ask {} contact/me/city contact/me/nothing --purpose delivery",
+        "ask {} contact/me/city contact/me/nickname --purpose delivery",
         names.inviter
     ));
     let ask = eventually("the ask arrives", 20, || {
@@ -172,7 +172,7 @@ fn what_is_not_there_is_said_before_it_is_answered() {
     let shown = String::from_utf8(alice.run_text(&format!("request show {id}")).stdout).unwrap();
     let line = shown
         .lines()
-        .find(|line| line.starts_with("contact/me/nothing "));
+        .find(|line| line.starts_with("contact/me/nickname "));
     assert!(
         line.is_some_and(|line| line.ends_with("(no value yet)")),
         "{shown}"
@@ -185,7 +185,7 @@ fn what_is_not_there_is_said_before_it_is_answered() {
         "{refused:?}"
     );
     assert!(
-        refused.message.contains("contact/me/nothing"),
+        refused.message.contains("contact/me/nickname"),
         "{refused:?}"
     );
 

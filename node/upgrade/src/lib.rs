@@ -6,6 +6,7 @@
 
 mod fields;
 mod from_2;
+mod from_8;
 pub mod report;
 mod rows;
 #[cfg(test)]
@@ -44,15 +45,15 @@ pub struct Format {
 
 /// The format that this program writes.
 pub const CURRENT: Format = Format {
-    home: 8,
-    backup: 11,
-    phone: 7,
-    postgres: 5,
-    relay: 4,
+    home: 9,
+    backup: 12,
+    phone: 8,
+    postgres: 6,
+    relay: 5,
 };
 
 /// The steps, oldest first. The last one leads to [`CURRENT`].
-pub const STEPS: &[Step] = &[from_2::STEP];
+pub const STEPS: &[Step] = &[from_2::STEP, from_8::STEP];
 
 /// The way from one released format to the next.
 pub struct Step {
@@ -189,7 +190,7 @@ impl Upgrade {
         let converted = Overlay::new(view, &batch);
         let mut tx = Tx::new(&converted, context.vault, context.rng, context.now);
         upgraded::complete(&mut tx)?;
-        if !self.is_of_backup {
+        if !self.is_of_backup && self.steps[0].from == from_2::STEP.from && reached == 0 {
             upgraded::tell_waiting_peers(&mut tx)?;
         }
         for bucket in shredded {

@@ -97,7 +97,7 @@ fn only_released_formats_have_a_way_to_the_current_one() {
 fn settings_change_only_in_their_format_and_kind() {
     let upgrade = Upgrade::find(2, |known| known.home).unwrap();
     let old = "\u{feff}format=2 # since 2022\r\nname = \"vendor 2\"\r\n  kind = 'vendor'\r\n";
-    let new = "\u{feff}format=8 # since 2022\r\nname = \"vendor 2\"\r\n  kind = 'company'\r\n";
+    let new = "\u{feff}format=9 # since 2022\r\nname = \"vendor 2\"\r\n  kind = 'company'\r\n";
     assert_eq!(upgrade.settings(old), new);
 }
 

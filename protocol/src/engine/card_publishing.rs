@@ -4,8 +4,14 @@
 //! A *round* issues the card of every code anew, and files it at every relay. One runs at each
 //! start, after each change, and every hour, since a relay prefers the shards that it has heard from
 //! lately. Nothing of this is stored.
+//!
+//! After a restore, a round first asks the relays to withdraw the cards of the lost node. An older
+//! relay can't, so the round does not wait for that.
 
-use std::{collections::BTreeSet, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
 
 use super::EngineState;
 use crate::{
@@ -15,11 +21,12 @@ use crate::{
     model::{
         codec::Coded,
         id::{InvitationId, OutboundId},
+        relay::RelayUrl,
     },
     peer::pairing::{
         card_source::CardSource,
         code::CodeRow,
-        invitation_mailboxes,
+        invitation_mailboxes, lost_cards,
         prekeys::{PrekeyName, Prekeys},
     },
     step::{
@@ -44,6 +51,10 @@ pub(super) struct CardPublisher {
     /// How many rounds in a row have failed.
     failures: u32,
     shredding: Option<Shredding>,
+    /// The relays that were asked to withdraw the lost node's cards, and have not answered.
+    withdrawals: BTreeMap<OutboundId, RelayUrl>,
+    /// How many of those requests have failed.
+    failed_withdrawals: u32,
 }
 
 /// A round whose relays have not all answered.
@@ -77,10 +88,11 @@ impl CardPublisher {
         self.failures > 0
     }
 
-    /// Whether this is the id of a card that the running round has filed.
+    /// Whether this is the id of a card that the running round has filed, or of a withdrawal.
     pub(super) fn contains(&self, outbound_id: OutboundId) -> bool {
         let round = self.round.as_ref();
         round.is_some_and(|round| round.unanswered.contains(&outbound_id))
+            || self.withdrawals.contains_key(&outbound_id)
     }
 }
 
@@ -98,6 +110,8 @@ impl EngineState {
         if !self.settings.is_company() {
             return Ok(());
         }
+
+        self.withdraw_lost_cards(tx)?;
 
         let codes = CodeRow::load_published(tx)?;
         if codes.is_empty() && Prekeys::load(tx)?.is_empty() {
@@ -147,13 +161,17 @@ impl EngineState {
         Ok(asked.map_or(PairAnswer::NoCard, |filed| PairAnswer::Card(filed.encode())))
     }
 
-    /// Handles a relay's answer to a card of the running round.
+    /// Handles a relay's answer to a card of the running round, or to a withdrawal.
     pub(super) fn on_card_filed(
         &mut self,
         tx: &mut Tx<'_>,
         outbound_id: OutboundId,
         outcome: PostOutcome,
     ) -> StepResult<()> {
+        if let Some(relay) = self.card_publisher.withdrawals.remove(&outbound_id) {
+            return Ok(self.on_withdrawal_answered(tx, relay, outcome)?);
+        }
+
         if let Some(round) = &mut self.card_publisher.round {
             round.unanswered.remove(&outbound_id);
             round.has_failed |= outcome == PostOutcome::Failed;
@@ -170,6 +188,52 @@ impl EngineState {
         self.shred_if_read(tx)
     }
 
+    /// Asks each relay that may still serve a card from before our restore to withdraw it.
+    fn withdraw_lost_cards(&mut self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        let mut relays = lost_cards::list_relays(tx)?;
+        let asked = &self.card_publisher.withdrawals;
+        relays.retain(|relay| asked.values().all(|asked| asked != relay));
+        if relays.is_empty() {
+            return Ok(());
+        }
+
+        let codes = lost_cards::list_code_names(tx)?;
+        for mailbox in invitation_mailboxes::ensure_opening_mailboxes(tx)? {
+            if relays.contains(&mailbox.relay.url) {
+                let outbound_id = self.new_outbound_id();
+                let relay = mailbox.relay.url.clone();
+                self.card_publisher.withdrawals.insert(outbound_id, relay);
+                tx.push_effect(Effect::Relay(RelayAction::WithdrawCards {
+                    outbound_id,
+                    mailbox,
+                    codes: codes.clone(),
+                }));
+            }
+        }
+        Ok(())
+    }
+
+    /// Schedules the next round. After a success it begins at once, since the relay can't tell our
+    /// own cards from the lost ones if it filed them before its update.
+    fn on_withdrawal_answered(
+        &mut self,
+        tx: &mut Tx<'_>,
+        relay: RelayUrl,
+        outcome: PostOutcome,
+    ) -> StoreResult<()> {
+        let publisher = &mut self.card_publisher;
+        let wait = if outcome == PostOutcome::Failed {
+            let wait = POST_DELAY * (1 << publisher.failed_withdrawals.min(10));
+            publisher.failed_withdrawals += 1;
+            wait.min(ROUND_EVERY)
+        } else {
+            lost_cards::mark_withdrawn(tx, relay)?;
+            Duration::ZERO
+        };
+        publisher.schedule(tx.now.running + wait);
+        Ok(())
+    }
+
     /// Issues a card, and files it at each of our relays. Returns the ids of those requests.
     fn file_card(&mut self, tx: &mut Tx<'_>, source: &CardSource) -> StoreResult<Vec<OutboundId>> {
         let mailboxes = invitation_mailboxes::ensure_opening_mailboxes(tx)?;
@@ -178,13 +242,18 @@ impl EngineState {
             return Ok(requests);
         }
 
+        let counters = invitation_mailboxes::counter_mailboxes(tx)?;
         for filed in self.card_issuer().issue(tx, source)? {
             for mailbox in &mailboxes {
+                let counter = counters
+                    .iter()
+                    .find(|counter| counter.relay == mailbox.relay.url);
                 let outbound_id = self.new_outbound_id();
                 requests.push(outbound_id);
                 tx.push_effect(Effect::Relay(RelayAction::PublishCard {
                     outbound_id,
                     mailbox: mailbox.clone(),
+                    counter: counter.map(|counter| counter.name),
                     card: filed.encode(),
                 }));
             }

@@ -39,7 +39,10 @@ use crate::{
         delivery, gift, give_back,
         grant::{Grant, GrantTerms},
         grant_history,
-        lending::{create_grant, split_off_answers, terms_to_complete, terms_with_address},
+        lending::{
+            create_grant, default_order_mode, split_off_answers, terms_to_complete,
+            terms_with_address,
+        },
         lent_address, reading, suspended,
         terms::{AgreementId, choice::agreement_for},
     },
@@ -340,12 +343,14 @@ impl EngineState {
                 optional,
                 reason,
                 benefit,
+                lease,
             } => {
                 let request = command::Ask {
                     lending,
                     optional,
                     reason,
                     benefit,
+                    lease,
                 };
                 return self.send_ask(tx, ticket, request);
             }
@@ -358,6 +363,7 @@ impl EngineState {
                 only,
                 until,
                 mode,
+                lease,
                 terms,
                 address,
             } => {
@@ -366,6 +372,7 @@ impl EngineState {
                     only,
                     until,
                     mode,
+                    lease,
                     terms,
                     address,
                 };
@@ -622,6 +629,7 @@ impl EngineState {
             &request.optional,
             request.reason.as_deref(),
             request.benefit.as_deref(),
+            request.lease,
         )?;
 
         let output = command::Ask::box_output(ask.shown_id.to_string());
@@ -638,7 +646,7 @@ impl EngineState {
         ticket: Ticket,
         answer: command::AnswerAsk,
     ) -> StepResult<()> {
-        let ask = ask::find_open_incoming(tx, &answer.ask)?;
+        let ask = ask::find_answerable(tx, &answer.ask, &answer.only)?;
         let relationship = Relationship::load_paired(tx, ask.relationship)?;
         ask::require_known_purpose(&ask)?;
 
@@ -656,13 +664,18 @@ impl EngineState {
             (chosen, _) => chosen,
         };
         let address = lent_address::resolve(tx, peer, Some(&ask.purpose), &selectors, chosen)?;
+        let mode = match answer.mode {
+            Some(mode) => mode,
+            None if ask.is_for_order => default_order_mode(ask.mode, &address),
+            None => ask.mode,
+        };
         let terms = GrantTerms {
             selectors,
             address,
             purpose: ask.purpose.clone(),
-            mode: answer.mode.unwrap_or(ask.mode),
+            mode,
             until: answer.until.or(default_end),
-            lease: None,
+            lease: answer.lease.or(ask.lease().filter(|_| mode.is_leased())),
             ask: Some(ask.id),
             agreement: Some(agreement),
         };

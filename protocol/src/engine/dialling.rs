@@ -102,7 +102,7 @@ impl EngineState {
         let purpose = if relationship.local_address().is_some()
             && recalls::has_unconfirmed(tx, relationship)?
         {
-            DialPurpose::Revocation
+            DialPurpose::for_revocation(tx)?
         } else {
             DialPurpose::Routine
         };

@@ -741,6 +741,7 @@ fn asks_that_were_withdrawn_are_not_counted_through() {
             only: Vec::new(),
             until: None,
             mode: None,
+            lease: None,
             terms: None,
             address: None,
         })

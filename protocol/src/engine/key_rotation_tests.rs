@@ -125,6 +125,7 @@ fn hints_are_heard_on_both_sides_while_keys_change() {
         optional: Vec::new(),
         reason: None,
         benefit: None,
+        lease: None,
     };
     let effects = ours
         .takes(Event::Command {

@@ -112,7 +112,8 @@ impl EngineState {
 
     /// Takes the waiting opening whose turn it is, if the disk and the rate limit allow it.
     pub(super) fn take_next_opening(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if self.disk.is_low() {
+        // Another relay may hold a newer copy of it, or a recall.
+        if self.disk.is_low() || self.awaits_relays(tx)? {
             return Ok(());
         }
         if let Err(next_turn) = self.pairings.counter.admit_through_relay(tx)? {

@@ -104,11 +104,6 @@ impl RecallSender {
         self.scheduler.next_at()
     }
 
-    /// Records a dial whose link is for this peer's recall alone.
-    pub(super) fn start_dial(&mut self, outbound_id: OutboundId, peer: RelationshipId) {
-        self.dials.insert(outbound_id, peer);
-    }
-
     /// Forgets the recalls that waited for a receipt over a link that has closed.
     pub(super) fn on_link_down(&mut self, link: Link) {
         self.requests.retain(|_, request| request.link != link);
@@ -174,9 +169,6 @@ impl EngineState {
         }
         if peer.is_contested() {
             self.dial_former_homes(tx, &peer)?;
-        }
-        if self.is_retired {
-            self.dial_for_recall(tx, &peer);
         }
 
         let is_posted = self.post_recall_if_due(tx, &peer, &outgoing, failures)?;
@@ -248,13 +240,14 @@ impl EngineState {
             .into_iter()
             .flat_map(|home| home.addresses)
             .collect();
+        let purpose = DialPurpose::for_revocation(tx)?;
         for address in addresses {
             let outbound_id = self.new_outbound_id();
             self.recall_sender.dials.insert(outbound_id, id);
             tx.push_effect(Effect::Dial {
                 outbound_id,
                 addresses: vec![address],
-                private: peer.private_addresses(DialPurpose::Revocation),
+                private: peer.private_addresses(purpose),
             });
         }
         Ok(())
@@ -337,7 +330,7 @@ impl EngineState {
         let Some(opening) = &peer.opening else {
             return Ok(());
         };
-        if !self.is_retired && !incarnation::awaits_peer(tx, peer)? {
+        if !incarnation::awaits_peer(tx, peer)? {
             return Ok(());
         }
 

@@ -198,8 +198,8 @@ impl EngineState {
 
         // Only the grants whose lease this post renews matter from here on.
         let renews_leases = has_head && relationship.state == PeerState::Paired;
-        grants.retain(|grant| renews_leases && grant.lease().is_some());
-        let shortest_lease = grants.iter().filter_map(Grant::lease).min();
+        grants.retain(|grant| renews_leases && grant.lease_to_renew().is_some());
+        let shortest_lease = grants.iter().filter_map(Grant::lease_to_renew).min();
         let digest = post_digest(&relationship, &entries, has_head);
         let due_in = postings.time_until_due(
             tx.wall(),

@@ -10,8 +10,12 @@ use std::collections::BTreeSet;
 use super::EngineState;
 use crate::{
     dispatch::cases::wants_contact,
-    model::id::RelationshipId,
-    peer::{pairing::erase_unconfirmed, quiet_start::StartCause, relationship::Relationship},
+    model::{id::RelationshipId, time::Timestamp},
+    peer::{
+        case::Case, log, pairing::erase_unconfirmed, quiet_start::StartCause,
+        relationship::Relationship,
+    },
+    sharing::grant::Grant,
     step::{
         command::{NodeKind, PeerState},
         store::StoreResult,
@@ -35,7 +39,14 @@ impl EngineState {
                 self.close_relationship(tx, &mut relationship)?;
             }
 
-            if self.settings.started_by == StartCause::Code && can_wait(tx, &relationship)? {
+            // An upgrade signs nothing, so it leaves the lines of a removed address to this start.
+            let mut grants = Grant::load_open_with(tx, relationship.id)?;
+            for grant in &mut grants {
+                self.revoke_removed_address(tx, &relationship, grant, &[])?;
+            }
+
+            if self.settings.started_by == StartCause::Code && can_wait(tx, &relationship, &grants)?
+            {
                 left_alone.insert(relationship.id);
             } else {
                 self.dial_if_wanted(tx, &relationship)?;
@@ -76,12 +87,30 @@ impl EngineState {
     }
 }
 
-/// Whether contact with a peer can wait. It can't if a revocation is on its way, or if a pairing, an
-/// opening or a restore is unfinished.
-fn can_wait(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+/// Whether contact with a peer can wait. It can't if a revocation is on its way, if a pairing, an
+/// opening or a restore is unfinished, or if one of the open `grants` needs it.
+fn can_wait(tx: &Tx<'_>, peer: &Relationship, grants: &[Grant]) -> StoreResult<bool> {
+    let last_contact = log::load_peer(tx, peer)?.last_contact();
+    for grant in grants {
+        if needs_contact(tx, grant, last_contact)? {
+            return Ok(false);
+        }
+    }
+
     Ok(peer.their_profile.kind == NodeKind::Company
         && peer.state == PeerState::Paired
         && peer.opening.is_none()
         && !peer.is_doubted_by_peer()
         && !tx.has(&Key::recalls(peer.id))?)
+}
+
+/// Whether we hold a copy whose revocation may be waiting, or lend one that would lapse before its
+/// end and whose lease is more than half used.
+fn needs_contact(tx: &Tx<'_>, grant: &Grant, last_contact: Option<Timestamp>) -> StoreResult<bool> {
+    if !grant.is_ours() {
+        return Ok(grant.mode.is_leased());
+    }
+
+    let lapse = grant.own_lapse(tx, last_contact)?.zip(grant.lease_to_renew());
+    Ok(lapse.is_some_and(|(lapse, lease)| lapse.since(tx.wall()) < lease / 2))
 }

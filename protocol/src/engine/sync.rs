@@ -218,7 +218,7 @@ impl EngineState {
 
         let grants = Grant::load_open_with(tx, relationship.id)?;
         let active = grants.iter().filter(|grant| grant.is_lending(tx.wall()));
-        let shortest = active.filter_map(Grant::lease).min();
+        let shortest = active.filter_map(Grant::lease_to_renew).min();
         let interval = shortest.map(|lease| lease / 2);
         self.sessions
             .set_renewal_interval(session, interval, tx.now.running);

@@ -51,10 +51,8 @@ const TIMERS: &[Timer] = &[
     Timer {
         runs: Runs::WhenDue,
         due_in: |state, now| {
-            until_monotonic(
-                state.openings.next_at().filter(|_| !state.disk.is_low()),
-                now,
-            )
+            let may_take = !state.disk.is_low() && !state.catch_up.is_pending(now);
+            until_monotonic(state.openings.next_at().filter(|_| may_take), now)
         },
         work: EngineState::take_next_opening,
     },
@@ -139,7 +137,16 @@ const TIMERS: &[Timer] = &[
         due_in: |state, _| immediately_if(state.mailbox_review.is_running()),
         work: EngineState::review_mailboxes,
     },
-    RECALLS,
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: EngineState::catch_up_due_in,
+        work: |state, tx| Ok(state.awaits_relays(tx).map(drop)?),
+    },
+    Timer {
+        runs: Runs::WhenDue,
+        due_in: |state, now| until_monotonic(state.recall_sender.next_at(), now),
+        work: EngineState::attempt_recall,
+    },
     Timer {
         runs: Runs::WhenDue,
         due_in: |state, now| until_monotonic(state.post_scheduler.next_at(), now),
@@ -152,8 +159,8 @@ const TIMERS: &[Timer] = &[
     },
 ];
 
-/// The timers of a retired home, which only answers commands and sends recalls.
-const RETIRED_TIMERS: &[Timer] = &[CENSUS, REPLIES, RECALLS];
+/// The timers of a retired home, which only answers commands.
+const RETIRED_TIMERS: &[Timer] = &[CENSUS, REPLIES];
 
 const CENSUS: Timer = Timer {
     runs: Runs::WhenDue,
@@ -164,11 +171,6 @@ const REPLIES: Timer = Timer {
     runs: Runs::EveryTick,
     due_in: |state, now| until_monotonic(state.replies.next_at(), now),
     work: EngineState::expire_replies,
-};
-const RECALLS: Timer = Timer {
-    runs: Runs::WhenDue,
-    due_in: |state, now| until_monotonic(state.recall_sender.next_at(), now),
-    work: EngineState::attempt_recall,
 };
 
 /// The time left until a moment on the monotonic clock.

@@ -18,7 +18,7 @@ use allod_crypto::Role;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    back_office::{feed, feed::ActivityKind},
+    back_office::{feed::ActivityKind, queue},
     model::{
         codec::Coded,
         id::InvitationId,
@@ -190,7 +190,7 @@ fn show_visit(
 
     if !is_repeated {
         if last.is_some() || !has_just_paired {
-            feed::record_activity(tx, peer.id, ActivityKind::Returned, Vec::new())?;
+            queue::record_visit(tx, peer.id, ActivityKind::Returned)?;
             tx.put(&key, &LastCheckIn(now));
         } else {
             // Her pairing is shown, and must not hide a return that follows at once.

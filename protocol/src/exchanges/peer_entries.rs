@@ -4,7 +4,7 @@ use crate::{
     model::time::Timestamp,
     peer::{
         arrival::Arrival,
-        capabilities, card_key,
+        capabilities,
         case::Case,
         company_key, domain,
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogContext, LogLine, LogMessages},
@@ -59,7 +59,7 @@ impl EntryHandler for Paired {
         peer.set_their_profile(entry.body().profile.clone(), entry.extras(), tx.wall());
         peer.set_their_live(tx, entry.extras().get());
         company_key::learn(tx, peer, entry.extras())?;
-        card_key::learn(tx, peer, entry.extras())?;
+        domain::learn_card_key(tx, peer, entry.extras())?;
         domain::schedule_check(tx, peer)?;
         capabilities::set_peer_capabilities(tx, peer.id, entry.extras().get().unwrap_or_default())?;
         peer.save(tx);
@@ -103,7 +103,7 @@ impl EntryHandler for Profile {
         peer.learn_first_live_key(tx, entry.extras().get())?;
         domain::schedule_check(tx, peer)?;
         company_key::learn(tx, peer, entry.extras())?;
-        card_key::learn(tx, peer, entry.extras())?;
+        domain::learn_card_key(tx, peer, entry.extras())?;
         tx.note(Note::ProfileReceived(peer.id));
         peer.save(tx);
         Ok(())

@@ -33,6 +33,8 @@ pub struct MonthlyAnswers {
     pub month: Month,
     /// Each answer with its value.
     pub values: Vec<(ComputedAnswer, Scalar)>,
+    /// Those that come from what the person typed. They follow her corrections within the month.
+    pub typed: Vec<ComputedAnswer>,
 }
 
 impl Kind {
@@ -84,6 +86,24 @@ impl ComputedAnswer {
     #[must_use]
     pub fn selector(self) -> Selector {
         Selector::Field(self.path())
+    }
+
+    /// The fields that the person types, and from which it may be computed.
+    #[must_use]
+    pub const fn typed_sources(self) -> &'static [&'static str] {
+        match self {
+            Self::Over18 | Self::AgeBand => &["contact/me/birthday"],
+            Self::HomeArea => &["contact/me/country", "contact/me/postcode"],
+            Self::EnergyYearly => &["preference/energy/yearly_kwh"],
+            Self::NightShare | Self::SpendMonthly | Self::IncomeMonthly => &[],
+        }
+    }
+
+    /// Whether imports change it. Two such values of one month would give away what was imported in
+    /// between, so the first one holds for the month.
+    #[must_use]
+    pub const fn drifts_with_imports(self) -> bool {
+        !matches!(self, Self::Over18 | Self::AgeBand | Self::HomeArea)
     }
 
     /// Whether it is sensitive, so that it needs separate consent and is never part of a quote

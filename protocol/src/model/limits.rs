@@ -186,8 +186,8 @@ pub const ACCEPT_WITHIN: Duration = Duration::from_secs(180);
 /// The longest grant that an ask can name by its duration: a hundred years, so that its end is a
 /// date that can be shown.
 pub const GRANT_DURATION_MAX: Duration = Duration::from_secs(36_525 * 86_400);
-/// Default lease of a grant in mode follow.
-pub const LEASE_DEFAULT: Duration = Duration::from_secs(7 * 86_400);
+/// The default lease of a computer's grant in mode follow. It outlasts a holiday.
+pub const LEASE_DEFAULT: Duration = Duration::from_secs(30 * 86_400);
 /// The shortest lease: shorter ones would end between two syncs.
 pub const LEASE_MIN: Duration = Duration::from_secs(10);
 /// The longest lease. It bounds how long an honest node that is cut off can read after a

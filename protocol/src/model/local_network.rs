@@ -110,7 +110,7 @@ pub enum PrivateAddresses {
         network: Option<LocalNetwork>,
         /// Whether those that are reached through a tunnel count too.
         allows_tunnels: bool,
-        /// This multiaddr, in the further networks that §7.4 allows a revocation.
+        /// This multiaddr in any network, for a revocation.
         address: Option<String>,
     },
 }

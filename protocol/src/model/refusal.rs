@@ -348,6 +348,8 @@ refusals! {
     ConcludedAboutWhom { record: Text } = "concluded-about-whom", Usage;
     /// An answer is to keep something that the company does not hold about the person.
     NothingToKeep { path: Text, id: Text } = "rights-nothing-to-keep", NotFound;
+    /// A partial erasure names nothing to keep.
+    KeepWhat { id: Text } = "rights-keep-what", Usage;
     /// Only a partial answer to a request about records keeps some of them.
     KeepsOnlyPartly { id: Text } = "rights-keeps-only-partly", Usage;
     /// The request came without a usable key for its answer.
@@ -589,6 +591,12 @@ refusals! {
     BadLease { least_s: Number, most_s: Number } = "bad-lease", Usage;
     /// What is lent in this mode has no lease.
     NoLease { mode: Text } = "no-lease", Usage;
+    /// An order's loan can't have this mode.
+    OrderMode { } = "order-mode", Usage;
+    /// An order's loan must end sooner.
+    OrderTooLong { days: Number } = "order-too-long", Usage;
+    /// A request proposes a lease that is no whole number of days, or too long.
+    BadProposedLease { days: Number } = "bad-proposed-lease", Usage;
     /// Too many selectors at once, or none.
     BadSelection { most: Number } = "bad-selection", Usage;
     /// The text is longer than such a text may be.
@@ -752,7 +760,7 @@ refusals! {
     /// The company's disk is nearly full, so it takes no new customers.
     CounterBusy { } = "code-busy", Unreachable;
 
-    /// The home is retired for a move, and only reads and revokes.
+    /// The home is retired for a move, and only reads.
     Moving { } = "relocation-under-way", Conflict;
     /// The home is not retired.
     NotMoving { } = "relocation-none", Conflict;

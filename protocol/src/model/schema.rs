@@ -59,9 +59,9 @@ pub struct Schema {
     /// transactions.
     #[serde(default)]
     pub key: Vec<Vec<FieldName>>,
-    /// The fields that are sensitive ([`is_sensitive`]).
+    /// Which of its fields are sensitive ([`Selector::is_sensitive`]).
     #[serde(default)]
-    delicate: Vec<String>,
+    delicate: Vec<FieldName>,
     /// For a kind that holds other people's data: the id of the one record that is the person's
     /// own.
     delicate_except: Option<String>,
@@ -153,57 +153,33 @@ impl Schema {
         self.field(name).map(|field| field.value_type)
     }
 
-    /// Whether the schema makes a field of the record `id` sensitive: it lists the field, or the
-    /// record is about another person than the owner.
-    fn marks_sensitive(&self, id: &str, field: &FieldName) -> bool {
+    /// Whether a field of the record `id` is known to be harmless: the schema defines it and does
+    /// not mark it, and the record is about nobody but the owner. `id` may be `*`.
+    fn is_harmless(&self, id: &str, name: &FieldName) -> bool {
         let is_about_another = self.delicate_except.as_ref().is_some_and(|own| own != id);
-        // `email_2` and `email.concluded` are as sensitive as `email`.
-        let base = field.as_str().split('.').next().unwrap_or_default();
-        let base = strip_number_suffix(base).unwrap_or(base);
-        is_about_another || self.delicate.iter().any(|marked| marked == base)
+        let is_unmarked = |field: &Field| !self.delicate.contains(&field.name);
+        !is_about_another && self.field(name).is_some_and(is_unmarked)
     }
-}
-
-/// Whether a field is sensitive: about health, an identity or account number, a place where
-/// somebody was, or another person. `id` may be `*`.
-///
-/// A sensitive field needs its own consent, is never preselected, and is named in no notification.
-#[must_use]
-pub fn is_sensitive(kind: &Kind, id: &str, field: &FieldName) -> bool {
-    let is_marked = Schema::for_kind(kind).is_some_and(|schema| schema.marks_sensitive(id, field));
-    is_marked || has_sensitive_word(kind, id, field)
-}
-
-/// Whether a path contains one of the words in `schemas/delicate.toml` as a whole word.
-fn has_sensitive_word(kind: &Kind, id: &str, field: &FieldName) -> bool {
-    #[derive(Deserialize)]
-    struct WordList {
-        words: Vec<String>,
-    }
-    static WORDS: LazyLock<Vec<String>> = LazyLock::new(|| {
-        let file: WordList = toml::from_str(include_str!("../../schemas/delicate.toml"))
-            .expect("a test reads this file");
-        file.words.iter().map(|word| format!("_{word}_")).collect()
-    });
-
-    // Underscores surround every word on both sides of the comparison, so only whole words match.
-    let names = format!("_{kind}_{id}_{field}_")
-        .to_lowercase()
-        .replace(['-', '.'], "_");
-    WORDS.iter().any(|word| names.contains(word))
 }
 
 impl Selector {
-    /// Whether it selects something sensitive ([`is_sensitive`]).
+    /// Whether it selects something sensitive: a field that its schema marks, another person's
+    /// contact, or any field outside the schemas, since a name does not tell what a field holds.
+    /// A computed answer has [its own rule](ComputedAnswer::is_sensitive).
+    ///
+    /// A sensitive field needs its own consent, is never preselected, and is named in no
+    /// notification.
     #[must_use]
     pub fn is_sensitive(&self) -> bool {
-        match self {
-            Self::Field(path) => {
-                ComputedAnswer::from_path(path).is_some_and(ComputedAnswer::is_sensitive)
-                    || is_sensitive(&path.record.kind, path.record.id.as_str(), &path.field)
-            }
-            Self::Column { kind, field } => is_sensitive(kind, "*", field),
+        if let Ok(Some(answer)) = ComputedAnswer::from_selector(self) {
+            return answer.is_sensitive();
         }
+
+        let (id, field) = match self {
+            Self::Field(path) => (path.record.id.as_str(), &path.field),
+            Self::Column { field, .. } => ("*", field),
+        };
+        !Schema::for_kind(self.kind()).is_some_and(|schema| schema.is_harmless(id, field))
     }
 }
 
@@ -252,7 +228,7 @@ mod tests {
     fn health_numbers_places_and_other_people_are_delicate() {
         let delicate = "health/*/pulse preference/allergies/value contact/me/iban_2 account/main/number \
             identity/card/document_number event/*/place event/*/attendee_3 contact/zoe/name contact/*/email";
-        let plain = "contact/me/street contact/me/email identity/card/over_18 transaction/*/amount order/*/shipping";
+        let plain = "contact/me/street contact/me/email identity/card/over_18 transaction/*/amount order/*/status";
         for (selectors, expected) in [(delicate, true), (plain, false)] {
             for selector in selectors.split(' ') {
                 assert_eq!(
@@ -261,6 +237,38 @@ mod tests {
                     "{selector}"
                 );
             }
+        }
+    }
+
+    #[test]
+    fn every_field_outside_the_schemas_is_sensitive() {
+        let outside = "only_for/*/hiv_status only_for/*/door_code child/*/name bike/red/frame_cm \
+            contact/me/hiv_status contact/me/name.of_my_doctor transaction/*/id answer/age/over-41";
+        for selector in outside.split(' ') {
+            assert!(
+                selector.parse::<Selector>().unwrap().is_sensitive(),
+                "{selector}"
+            );
+        }
+    }
+
+    #[test]
+    fn the_schemas_mark_health_places_numbers_and_preferences() {
+        let marked = "address/home/latitude address/*/longitude identity/card/birth_place \
+            identity/card/tax_number identity/card/social_security_number document/*/iban \
+            preference/diet/value preference/diet/values preference/*/name";
+        let health = schema("health").fields.iter();
+        let health = health.map(|field| format!("health/*/{}", field.name));
+        for selector in marked.split(' ').map(str::to_owned).chain(health) {
+            assert!(
+                selector.parse::<Selector>().unwrap().is_sensitive(),
+                "{selector}"
+            );
+        }
+
+        for schema in Schema::all() {
+            let is_field = |name| schema.type_of(name).is_some();
+            assert!(schema.delicate.iter().all(is_field), "{}", schema.kind);
         }
     }
 

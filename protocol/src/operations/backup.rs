@@ -114,6 +114,9 @@ pub fn export_row<'row>(
         | Table::Feed
         | Table::FeedPositions
         | Table::Activity
+        | Table::Queue
+        | Table::Erasures
+        | Table::ErasedTags
         | Table::Systems
         | Table::HeldPurges
         | Table::SystemParts

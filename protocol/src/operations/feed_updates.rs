@@ -6,9 +6,11 @@
 
 use std::collections::BTreeSet;
 
+use super::erasure;
 use crate::{
     back_office::{
         feed::{self, ActivityKind, FeedEntry, FeedHead},
+        queue,
         systems::System,
     },
     exchanges::rights::Request,
@@ -83,6 +85,7 @@ pub(crate) fn apply_writes(tx: &mut Tx<'_>) -> StoreResult<()> {
 
     let mut changed = BTreeSet::new();
     let mut may_be_renewed = BTreeSet::new();
+    let mut may_be_answered = BTreeSet::new();
     let written: Vec<_> = tx.written_keys().collect();
     for (key, is_put) in written {
         let person = key.relationship_id();
@@ -110,8 +113,15 @@ pub(crate) fn apply_writes(tx: &mut Tx<'_>) -> StoreResult<()> {
             Some(Table::TheirLogs | Table::FeedPositions) if tx.is_changed(&key)? => {
                 may_be_renewed.insert(person);
             }
+            Some(Table::OwnLogs) if is_put => {
+                may_be_answered.insert(person);
+            }
             _ => {}
         }
+    }
+
+    for person in may_be_answered.union(&may_be_renewed) {
+        erasure::drop_addresses_if_answered(tx, *person)?;
     }
 
     for person in changed.union(&may_be_renewed) {
@@ -193,14 +203,15 @@ fn apply_relationship_change(
             if came_by_checkout(tx, person)? {
                 feed::mark_changed(tx, person)?;
             } else {
-                feed::record_activity(tx, person, ActivityKind::Joined, Vec::new())?;
+                queue::record_visit(tx, person, ActivityKind::Joined)?;
             }
             ChosenLabels::queue_linking(tx, person)?;
         }
         (Some(old), Some(new))
             if old.state != PeerState::Closed && new.state == PeerState::Closed =>
         {
-            feed::record_activity(tx, person, ActivityKind::Left, Vec::new())?;
+            queue::record_visit(tx, person, ActivityKind::Left)?;
+            erasure::drop_name_on_leaving(tx, person)?;
         }
         _ => feed::mark_changed(tx, person)?,
     }
@@ -215,7 +226,7 @@ fn apply_relationship_change(
 /// renewal, and so moves them to the end of the feed. That is a third of the shortest lease after
 /// their last head. A lender renews after half of it, so each such renewal reaches the systems
 /// before their copy expires.
-fn update_renewal_time(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+pub(super) fn update_renewal_time(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let Some(listed) = tx.get::<FeedEntry>(&Key::feed_position_of(peer.id))? else {
         return Ok(());
     };

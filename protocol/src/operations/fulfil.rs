@@ -27,12 +27,16 @@ use crate::{
         time::Timestamp,
         value::Value,
     },
-    operations::{checks::CHECK_KIND, customer_list},
+    operations::{
+        checks::CHECK_KIND,
+        customer_list,
+        erasure::{Erasure, Extent},
+    },
     peer::{case::Case, log, relationship::Relationship, unreviewed::Unreviewed},
     record::{self, SOURCE_TYPED, labels::Labels},
     sharing::{give_back, grant::Grant},
     step::{
-        command::{Recipient, RecordRemoval, RecordSubject},
+        command::{PeerState, Recipient, RecordRemoval, RecordSubject},
         task::Task,
         tx::{StepResult, Tx},
     },
@@ -120,13 +124,12 @@ pub struct Plan {
 
 impl Plan {
     /// Works out what answering a rights request would disclose, erase or correct, without changing
-    /// anything. `step` is the answer, `Done` or `Partly`, and `keep` lists the paths that the
-    /// company leaves out. Refuses a path in `keep` that matches no data.
+    /// anything. `keep` lists the paths that the company leaves out. Refuses a path in `keep` that
+    /// matches no data.
     fn prepare(
         tx: &Tx<'_>,
         peer: &Relationship,
         request: &Request,
-        step: RequestStep,
         keep: &[String],
     ) -> StepResult<Self> {
         let Parts { given, waiting_for } = Parts::load(tx, request)?;
@@ -166,7 +169,7 @@ impl Plan {
             keep,
         };
         match right {
-            Right::Erase => plan.add_erasure(inventory, step, scope),
+            Right::Erase => plan.add_erasure(inventory, scope),
             Right::Rectify => {
                 let key = AuxiliaryRows::Corrections.key(request.key(), 0);
                 let Contents(mut items) = tx.get(&key)?.unwrap_or_default();
@@ -187,19 +190,8 @@ impl Plan {
 
     /// Plans an erasure within `scope`: the company's own records, the grants to give back, and the
     /// person's quote requests, quotes, choices and messages.
-    fn add_erasure(&mut self, inventory: Inventory, step: RequestStep, scope: Scope<'_>) {
-        // A partial erasure that names nothing to keep erases none of the company's own records.
-        let own_kinds: Vec<String> = inventory
-            .own
-            .iter()
-            .map(|holding| holding.record.kind.to_string())
-            .collect();
-        let mut own_scope = scope;
-        if step == RequestStep::Partly && scope.keep.is_empty() {
-            own_scope.keep = &own_kinds;
-        }
-        self.add_own_erasures(inventory.own, own_scope);
-
+    fn add_erasure(&mut self, inventory: Inventory, scope: Scope<'_>) {
+        self.add_own_erasures(inventory.own, scope);
         for (grant, copies) in inventory.grants {
             self.add_grant_return(grant, &copies, scope);
         }
@@ -449,6 +441,23 @@ impl Plan {
         }
     }
 
+    /// The row that lists what this plan erases. The records must still exist.
+    fn to_erasure(
+        &self,
+        tx: &mut Tx<'_>,
+        request: &Request,
+        extent: Extent,
+    ) -> StepResult<Erasure> {
+        let mut erasure = Erasure::new(tx, request, extent);
+        for (record, only) in &self.erase {
+            erasure.add_record(tx, record, only.as_deref())?;
+        }
+        for item in &self.erase_shopping {
+            erasure.add_item(tx, item);
+        }
+        Ok(erasure)
+    }
+
     /// Executes the plan: erases records, gives grants back, writes corrections, and stores the
     /// disclosed values as a sealed parcel for the person to fetch. Returns the outcome to sign.
     fn carry_out(
@@ -571,13 +580,7 @@ impl Task for Preview {
         }
 
         let peer = Relationship::load(tx, request.relationship)?;
-        Ok(Some(Plan::prepare(
-            tx,
-            &peer,
-            &request,
-            RequestStep::Done,
-            &[],
-        )?))
+        Ok(Some(Plan::prepare(tx, &peer, &request, &[])?))
     }
 }
 
@@ -628,7 +631,11 @@ impl Task for Fulfil {
 
         let peer = Relationship::load(tx, request.relationship)?;
         require_answerable(tx, &peer, &request)?;
-        let mut plan = Plan::prepare(tx, &peer, &request, step, &keep)?;
+        let mut plan = Plan::prepare(tx, &peer, &request, &keep)?;
+        // The reply is final, so Allod does not guess which records the company meant to keep.
+        if step == RequestStep::Partly && keep.is_empty() && !plan.erase.is_empty() {
+            return Err(Refusal::KeepWhat { id }.into());
+        }
         if !plan.waiting_for.is_empty() {
             // Waiting would not help while the systems are not shown the request.
             if is_in_doubt(tx, &peer)? {
@@ -655,6 +662,18 @@ impl Task for Fulfil {
                 .collect();
         }
 
+        let mut body = Answered {
+            explanation: reply.explanation,
+            ..request.plain_step(step, tx.wall())
+        };
+        mark_partial_if_systems_keep(&mut body, &covered.systems);
+
+        let erasure = if right == Right::Erase {
+            let extent = erasure_extent(&peer, &request, body.step);
+            Some(plan.to_erasure(tx, &request, extent)?)
+        } else {
+            None
+        };
         if !plan.is_reply_only {
             request.outcome = Some(Outcome {
                 until,
@@ -662,16 +681,28 @@ impl Task for Fulfil {
             });
         }
 
-        let mut body = Answered {
-            explanation: reply.explanation,
-            ..request.plain_step(step, tx.wall())
-        };
-        mark_partial_if_systems_keep(&mut body, &covered.systems);
         request.covered = (covered != Covered::default()).then_some(covered);
 
         log::append_with_extras(tx, &peer, &body, &request.answer_extras(), None)?;
         request.record_step(tx, body)?;
+        if let Some(erasure) = erasure {
+            erasure.finish(tx)?;
+            request = Request::find(tx, peer.id, request.body.request)?.unwrap_or(request);
+        }
         to_view(tx, request)
+    }
+}
+
+/// How far an erasure goes that is answered with `step`.
+fn erasure_extent(peer: &Relationship, request: &Request, step: RequestStep) -> Extent {
+    if !request.body.paths.is_empty() {
+        Extent::Named
+    } else if step == RequestStep::Partly {
+        Extent::AllButKept
+    } else if peer.state == PeerState::Closed {
+        Extent::AllWithName
+    } else {
+        Extent::All
     }
 }
 

@@ -4,10 +4,11 @@
 //! `field_groups` matches each value to a field. A value that the previous import also had does not
 //! undo the person's edits (`record::import_digests`). A change to a lent field waits for the
 //! person's consent (`holders`). On a company's node a row never writes to a record about somebody
-//! else, even with consent.
+//! else, even with consent, and never brings back what a customer had erased (`erased`).
 //!
 //! A large file is planned first (`plan`), which settles most of its items without matching them.
 
+mod erased;
 mod field_groups;
 mod holders;
 mod matching;
@@ -33,8 +34,10 @@ use crate::{
         path::{FieldName, Kind, RecordId, RecordPath},
         refusal::Refusal,
         schema::Schema,
+        target::IS_PHONE_BUILD,
         value::Value,
     },
+    operations::erasure,
     peer::{
         petname::{EVERYBODY, NOBODY},
         subject,
@@ -117,6 +120,8 @@ pub struct Import {
     /// Whether the file is the person's own card.
     is_me: bool,
     tombstones: Tombstones,
+    /// Whether any erasure has left traces.
+    has_erasures: bool,
     holders: Holders,
     added: Counts,
     /// What undoing this step needs.
@@ -168,6 +173,7 @@ impl Import {
             own_card_tag: tx.record_tag(&own_card_path()),
             is_me,
             tombstones,
+            has_erasures: !IS_PHONE_BUILD && erasure::has_traces(tx)?,
             holders: Holders::new(tx)?,
             added: Counts::default(),
             undo_log: Vec::new(),
@@ -190,10 +196,15 @@ impl Import {
     pub fn import_item(
         &mut self,
         tx: &mut Tx<'_>,
-        item: ImportItem,
+        mut item: ImportItem,
         settled: Option<PlannedRecord>,
     ) -> StepResult<ItemResult> {
         record::answers::reject_computed_kind(&item.record.kind)?;
+        let has_erasures = !IS_PHONE_BUILD && self.has_erasures;
+        if has_erasures && self.skips_for_number(tx, &item)? {
+            return Ok(ItemResult::unchanged(item.record, None));
+        }
+
         if let Some(settled) = settled
             && self.may_insert_directly(tx, &item, settled)?
         {
@@ -223,6 +234,10 @@ impl Import {
             .progress
             .matched_tags
             .insert(short_tag(matched.tag));
+        if has_erasures && self.skips_for_record(tx, &mut item, &mut matched, named_subject)? {
+            return Ok(ItemResult::unchanged(matched.record, None));
+        }
+
         let name = self.listed_name(&item);
         let record = matched.record.clone();
         if matched.stays_removed {
@@ -278,6 +293,7 @@ impl Import {
             assigned: &self.assigned,
             is_taken: &|record| taken.contains(&short_tag(record)),
             some_were_removed: self.tombstones == Tombstones::Possible,
+            has_erasures: self.has_erasures,
         };
 
         let matched = if let Some(settled) = settled
@@ -465,6 +481,8 @@ impl Import {
             && !gift::is_given(&item.record);
         Ok(is_plain
             && record::is_tag_unused(tx, settled.kind, settled.tag)?
+            // A restore repeats the erasure of a record that its backup never had.
+            && !(self.has_erasures && tx.has(&Key::erased_tag(settled.tag))?)
             && !self.holders.would_follow_new(tx, item)?)
     }
 

@@ -1,8 +1,9 @@
 //! Chooses the rows of a backup that has a size limit, so that nothing that a peer sends can crowd
 //! out the rest.
 //!
-//! Gifts that the person never accepted are always left out. If the rest is still too large, the
-//! largest part of any peer's data is left out too, and then the next, until it fits.
+//! Gifts that the person never accepted are always left out. Original files get only the room that
+//! all else leaves, the smallest first. If the rest is too large even without them, the largest part
+//! of any peer's data is left out too, and then the next, until it fits.
 //! Relationships, the positions of their logs, her own grants and all that she typed or imported
 //! always stay. So a home that is restored from these rows reconnects and revokes like any other,
 //! and its peers resend what is still open.
@@ -27,6 +28,7 @@ use crate::{
         log::{self, pruned},
         relationship::Relationship,
     },
+    record::files,
     sharing::{
         ask::Ask,
         gift::pruning::{self as gifts, GivenRecord},
@@ -54,8 +56,19 @@ pub struct Pruned {
     pub rows: Batch,
     /// The names of the peers of whom more than unaccepted gifts was left out.
     pub peers: BTreeSet<String>,
-    /// The size of the whole home, all of which was read.
+    /// The original files of this size and more are left out. `None` if all are there.
+    pub files_left_out_from_bytes: Option<u64>,
+    /// The size of the home without its original files, all of which was read.
     pub read_bytes: usize,
+}
+
+/// Which original files a backup gets.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Originals {
+    /// Those for which there is room.
+    ThatFit,
+    /// None at all.
+    LeftOut,
 }
 
 /// What can be left out of one relationship.
@@ -71,14 +84,18 @@ enum Part {
     Gifts,
 }
 
-/// The rows of this home that fit into `max_bytes`, or `None` if the person's own data does not.
+/// The rows of this home that fit into `max_bytes`, or `None` if the person's own records do not.
 ///
 /// It reads all that is stored, so its time grows with what peers have sent. It is one step, since
 /// a backup is of one moment and the store keeps no snapshot between steps.
 ///
 /// # Errors
 /// A fault of the store.
-pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
+pub fn prune(
+    tx: &mut Tx<'_>,
+    max_bytes: usize,
+    originals: Originals,
+) -> StepResult<Option<Pruned>> {
     let (home, _) = tx.snapshot();
     let peers = Relationship::load_all(tx)?;
     let gifts_by_giver = gifts::records_by_giver(tx, &answering_peers(tx)?)?;
@@ -126,11 +143,42 @@ pub fn prune(tx: &mut Tx<'_>, max_bytes: usize) -> StepResult<Option<Pruned>> {
     if size_bytes > max_bytes {
         return Ok(None);
     }
+
+    let mut rows = rows_after(home, &writes)?;
+    let room_bytes = match originals {
+        Originals::ThatFit => max_bytes - size_bytes,
+        Originals::LeftOut => 0,
+    };
+    let files_left_out_from_bytes = add_files(tx, &mut rows, room_bytes)?;
     Ok(Some(Pruned {
-        rows: rows_after(home, &writes)?,
+        rows,
         peers: shortened,
+        files_left_out_from_bytes,
         read_bytes,
     }))
+}
+
+/// Adds the smallest original files that fit, and returns the size from which they are left out.
+/// Files of one size stay or go together, so that this size tells which ones are missing.
+fn add_files(tx: &Tx<'_>, rows: &mut Batch, mut room_bytes: usize) -> StoreResult<Option<u64>> {
+    let mut stored = files::list(tx)?;
+    stored.compact_sort_by_key(|file| file.size_bytes);
+
+    for same_size in stored.chunk_by(|one, other| one.size_bytes == other.size_bytes) {
+        let mut added = Batch::new();
+        for key in same_size.iter().flat_map(|file| files::row_keys(tx, file)) {
+            let Some(value) = tx.get_raw(&key)? else {
+                continue;
+            };
+            let Some(left) = room_bytes.checked_sub(row_bytes(key.as_bytes(), &value)) else {
+                return Ok(Some(same_size[0].size_bytes));
+            };
+            room_bytes = left;
+            added.put(key.as_bytes().to_vec(), value);
+        }
+        rows.append(added);
+    }
+    Ok(None)
 }
 
 impl Part {
@@ -284,10 +332,23 @@ fn for_each_row(
     }
 }
 
-/// The size of a backup of all rows.
+/// Visits all rows but those of original files, which may be far too large to read in one step.
+fn for_each_row_but_files(
+    view: &dyn View,
+    mut visit: impl FnMut(Vec<u8>, Vec<u8>),
+) -> StoreResult<()> {
+    for table in 0..=u8::MAX {
+        if table != Table::Files.byte() && table != Table::FileParts.byte() {
+            for_each_row(view, &[table], &mut visit)?;
+        }
+    }
+    Ok(())
+}
+
+/// The size of a backup without original files.
 fn total_bytes(view: &dyn View) -> StoreResult<usize> {
     let mut total = 0;
-    for_each_row(view, &[], |key, value| total += row_bytes(&key, &value))?;
+    for_each_row_but_files(view, |key, value| total += row_bytes(&key, &value))?;
     Ok(total)
 }
 
@@ -306,10 +367,10 @@ fn growth_bytes(view: &dyn View, writes: &Batch) -> StoreResult<isize> {
     Ok(growth)
 }
 
-/// All rows of `view` as they would be after these writes.
+/// The rows of `view` without original files, as they would be after these writes.
 fn rows_after(view: &dyn View, writes: &Batch) -> StoreResult<Batch> {
     let mut rows = Batch::new();
-    for_each_row(view, &[], |key, value| {
+    for_each_row_but_files(view, |key, value| {
         if writes.written(&key).is_none() {
             rows.put(key, value);
         }

@@ -144,11 +144,11 @@ fn first_lapse(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Timestamp
     let mut loans = Grant::load_open_with(tx, peer.id)?;
     loans.retain(|loan| loan.is_lending(tx.wall()));
 
-    let lapses = loans.iter().filter_map(|loan| {
-        let renewed_at = last_contact.unwrap_or(loan.not_before);
-        loan.lapses_at(tx.wall(), Some((renewed_at, Timestamp::NEVER)))
-    });
-    Ok(lapses.min())
+    let mut lapses = Vec::new();
+    for loan in &loans {
+        lapses.extend(loan.own_lapse(tx, last_contact)?);
+    }
+    Ok(lapses.into_iter().min())
 }
 
 fn reminder_for(lapse: Timestamp, now: Timestamp) -> Option<Timestamp> {

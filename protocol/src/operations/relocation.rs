@@ -6,10 +6,9 @@
 //!             \--Cancel--/
 //! ```
 //!
-//! A home is retired for as long as it has a [`Departure`]. Its engine then sends nothing but
-//! recalls, so a copy of it that is made at any later moment can go on with its logs. The caller
-//! restarts the engine after [`Relocate::Begin`] and [`Relocate::Cancel`], carries the copy, and
-//! runs [`arrive`] on it.
+//! A home is retired for as long as it has a [`Departure`]. Its engine then sends and changes
+//! nothing, so its copy can go on with its logs. The caller restarts the engine after
+//! [`Relocate::Begin`] and a cancellation, carries the copy, and runs [`arrive`] on it.
 
 mod code;
 mod key;
@@ -23,7 +22,8 @@ pub use self::{
     mark::{Mark, MarkKey},
 };
 use crate::{
-    model::{codec::Coded, refusal::Refusal},
+    model::{codec::Coded, id::RelationshipId, refusal::Refusal, time::Timestamp},
+    peer::{log, relationship::Relationship},
     sharing::recalls::Recalls,
     step::{
         job::Job,
@@ -41,12 +41,12 @@ pub struct Departure {
     pub way: Way,
     /// How far the move has come.
     pub stage: Stage,
-    /// The number of the copy that holds all revocations so far. It begins at 1.
+    /// The number of its copy. It is 1, unless an older program has revoked during this move.
     pub copy: u64,
     /// Whether the owner has written down her 24 words, so that the new home need not remind her.
     pub has_words: bool,
-    /// The peers from which something was taken back after the first copy was offered, each with
-    /// the number of the first copy that holds all of that.
+    /// The peers from which an older program took something back after it had offered a copy, each
+    /// with the number of a copy that may never have been stored.
     revocations: Vec<(String, u64)>,
 }
 
@@ -68,7 +68,7 @@ pub enum Stage {
     Sealing,
     /// A new home may exist.
     Offered,
-    /// The new home runs, from a copy that lacks a revocation. The owner has to be told.
+    /// The new home runs, from a copy that may lack a revocation. The owner has to be told.
     Arrived {
         /// The number of that copy.
         copy: u64,
@@ -100,35 +100,20 @@ impl Departure {
         Ok(tx.get(&Self::key())?.ok_or(Refusal::NotMoving {})?)
     }
 
-    /// The petnames of the peers whose revocations the new home lacks, or may lack.
+    /// The petnames of the peers whose revocations the owner must repeat on the new device.
     #[must_use]
-    pub fn missed_revocations(&self) -> Vec<String> {
-        let newest_copy_taken = match (self.stage, &self.way) {
-            (Stage::Arrived { copy }, _) => copy,
-            // Nothing shows which file the new home has read.
-            (Stage::Offered, Way::File(_)) => 0,
-            _ => self.copy,
-        };
-        self.revocations
-            .iter()
-            .filter(|(_, copy)| *copy > newest_copy_taken)
-            .map(|(peer, _)| peer.clone())
-            .collect()
+    pub fn peers_to_repeat(&self) -> Vec<String> {
+        let peers = self.revocations.iter().map(|(peer, _)| peer.clone());
+        peers.collect()
     }
 
-    /// Records that this step revokes something of a peer, which makes all earlier copies outdated.
-    /// It is refused once the new home runs.
-    pub(crate) fn note_revocation(tx: &mut Tx<'_>, peer: String) -> StepResult<()> {
-        let mut departure = Self::load(tx)?;
-        departure.require_undecided()?;
-
-        departure.copy += 1;
-        if departure.stage == Stage::Offered {
-            departure.revocations.retain(|(other, _)| *other != peer);
-            departure.revocations.push((peer, departure.copy));
-        }
-        tx.put(&Self::key(), &departure);
-        Ok(())
+    /// A mark does not show that its copy holds a revocation, so the owner must read of each.
+    fn record_arrival(&mut self, copy: u64) {
+        self.stage = if self.revocations.is_empty() {
+            Stage::Erasing
+        } else {
+            Stage::Arrived { copy }
+        };
     }
 
     fn require_undecided(&self) -> Result<(), Refusal> {
@@ -143,6 +128,38 @@ impl Departure {
         tx.delete(&Self::key());
         Job::schedule_reseal(tx, Self::key().bucket())
     }
+}
+
+/// When a move was last cancelled on its owner's word alone. Its copy may run on another device.
+#[derive(Serialize, Deserialize)]
+struct ForcedCancellation(Timestamp);
+
+impl Coded for ForcedCancellation {}
+
+impl ForcedCancellation {
+    fn key() -> Key {
+        Key::meta("forced cancellation")
+    }
+}
+
+/// Whether a move was cancelled by force, and this peer has not answered since. Another device may
+/// then renew its loans, so no date can be given for their end.
+///
+/// # Errors
+/// `StoreFault` if the store fails or is damaged.
+pub fn is_unheard_since_forced_cancel(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
+    let Some(ForcedCancellation(at)) = tx.get(&ForcedCancellation::key())? else {
+        return Ok(false);
+    };
+    // The copy knows no peer that was met later.
+    let Some(peer) = Relationship::find(tx, peer)?.filter(|peer| peer.since <= at) else {
+        return Ok(false);
+    };
+
+    // A post that has waited at a relay is no answer, so the time of its signature counts too.
+    let peer_log = log::load_peer(tx, &peer)?;
+    let signed_at = peer_log.head.map(|head| head.at);
+    Ok(peer_log.last_seen.min(signed_at) <= Some(at))
 }
 
 /// Reads or changes the move of this home. The output is the move afterwards, if there is one.
@@ -168,6 +185,8 @@ pub enum Relocate {
     /// Ends the retirement. The caller knows that no new home runs, or ever will. It is refused as
     /// `HasMoved` after `Arrive` or `Erase`.
     Cancel,
+    /// Like `Cancel`, where only the owner's word says that no new home runs.
+    CancelByForce,
 }
 
 impl Task for Relocate {
@@ -197,10 +216,7 @@ impl Task for Relocate {
             }
             Self::Arrive(copy) => {
                 let mut departure = Departure::load(tx)?;
-                departure.stage = Stage::Arrived { copy };
-                if departure.missed_revocations().is_empty() {
-                    departure.stage = Stage::Erasing;
-                }
+                departure.record_arrival(copy);
                 departure
             }
             Self::Erase => Departure {
@@ -211,6 +227,11 @@ impl Task for Relocate {
                 Departure::load(tx)?.require_undecided()?;
                 Departure::delete(tx)?;
                 return Ok(None);
+            }
+            Self::CancelByForce => {
+                let cancellation = ForcedCancellation(tx.wall());
+                tx.put(&ForcedCancellation::key(), &cancellation);
+                return Self::Cancel.run(tx);
             }
         };
 
@@ -228,9 +249,34 @@ pub fn arrive(tx: &mut Tx<'_>) -> StepResult<Departure> {
     let departure = Departure::load(tx)?;
     Departure::delete(tx)?;
 
-    // The old home repeats its recalls until it is erased, and must not replace a newer one.
+    // The old home posts its recalls too if it runs an older program, or is made to run again. It
+    // must not replace a newer one.
     for key in tx.scan_keys(&Key::table(Table::Recalls))? {
         Recalls::change_stored_slot(tx, key.relationship_id())?;
     }
     Ok(departure)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_move_in_which_an_older_program_has_revoked_names_the_peers_and_is_not_erased() {
+        let code = MoveCode::parse("move:77777777777777777777777777777777@relay.example");
+        let mut departure = Departure {
+            way: Way::Relay(code.unwrap()),
+            stage: Stage::Offered,
+            copy: 2,
+            has_words: true,
+            revocations: vec![("shop".to_owned(), 2)],
+        };
+        assert_eq!(departure.peers_to_repeat(), ["shop"]);
+
+        for copy in [1, 2] {
+            departure.record_arrival(copy);
+            assert_eq!(departure.stage, Stage::Arrived { copy });
+            assert_eq!(departure.peers_to_repeat(), ["shop"]);
+        }
+    }
 }

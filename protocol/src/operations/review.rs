@@ -9,10 +9,12 @@ use crate::{
         systems,
         systems::System,
     },
-    model::{id::CodeId, refusal::Refusal, target::IS_PHONE_BUILD, time::Timestamp},
+    model::{
+        id::CodeId, refusal::Refusal, relay::RelayUrl, target::IS_PHONE_BUILD, time::Timestamp,
+    },
     peer::{
         domain,
-        pairing::code::CodeRow,
+        pairing::{code::CodeRow, lost_cards},
         relays,
         unreviewed::{SharingReview, Unreviewed},
     },
@@ -45,6 +47,8 @@ pub struct PendingReview {
     pub codes: Vec<(CodeId, Timestamp)>,
     /// The outside secrets to enter again. No approval replaces that.
     pub missing_secrets: Vec<SecretSlot>,
+    /// The relays that have not withdrawn the lost node's cards. No approval replaces that.
+    pub relays_with_old_codes: Vec<RelayUrl>,
     /// Whether gifts and grants to customers are on hold.
     pub gifts: bool,
     /// When this home was last restored. It stays after the review.
@@ -136,6 +140,7 @@ pub fn load_pending(tx: &Tx<'_>) -> StoreResult<PendingReview> {
         logins,
         codes: codes.collect(),
         missing_secrets: list_missing_secrets(tx)?,
+        relays_with_old_codes: lost_cards::list_relays(tx)?,
         gifts: unreviewed.sharing == SharingReview::Unreviewed,
         restored: unreviewed.at,
         site: domain::own_name(tx)?,

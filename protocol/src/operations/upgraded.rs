@@ -3,9 +3,10 @@
 //! Everything here is done only where it is missing, so it suits data of any earlier format.
 
 use crate::{
+    back_office::feed,
     dispatch::kinds::Body,
-    model::sorting::CompactSort,
-    operations::restore::unconfirmed,
+    model::{path::RecordPath, postal, sorting::CompactSort},
+    operations::{feed_updates, restore::unconfirmed},
     peer::{
         case::Case,
         chosen_labels::ChosenLabels,
@@ -33,12 +34,20 @@ use crate::{
 /// A fault if the store fails, or a row can't be read.
 pub fn complete(tx: &mut Tx<'_>) -> StoreResult<()> {
     restart_reseals(tx)?;
+    tx.list_stored_groups()?;
+    crate::back_office::queue::fill_if_missing(tx)?;
 
     let mut addresses = Vec::new();
     for key in tx.scan_keys(&Key::table(Table::Relationships))? {
         let mut peer = Relationship::load(tx, key.relationship_id())?;
         let recalls = Recalls::load_or_default(tx, peer.id)?;
-        for grant in Grant::load_all_with(tx, peer.id)? {
+        let mut has_new_lease = false;
+        for mut grant in Grant::load_all_with(tx, peer.id)? {
+            if grant.ended.is_none() && grant.impose_lease(tx, &peer)? {
+                grant.save(tx);
+                has_new_lease = true;
+            }
+
             let is_unconfirmed =
                 grant.direction == Direction::Given && !grant.awaiting_purge().is_empty();
             if is_unconfirmed && recalls.revocation_delivery(grant.id).is_none() {
@@ -47,14 +56,39 @@ pub fn complete(tx: &mut Tx<'_>) -> StoreResult<()> {
             addresses.extend(grant.address);
         }
 
+        // The company's systems must learn until when they may read their copies.
+        if has_new_lease {
+            feed::mark_changed(tx, peer.id)?;
+            feed_updates::update_renewal_time(tx, &peer)?;
+        }
         Totals::rebuild_if_missing(tx, &peer)?;
-        events::schedule_missing_check(tx, peer.id)?;
+        events::reschedule_check(tx, peer.id)?;
         rename_if_like_a_number(tx, &mut peer)?;
     }
 
     addresses.compact_sort();
     addresses.dedup();
-    lent_address::detach_removed(tx, &addresses)
+    addresses.retain(|record| !postal::is_removed(record));
+    let removed = lent_address::find_removed(tx, addresses)?;
+    unfollow(tx, &removed)?;
+    lent_address::detach_removed(tx, &removed)
+}
+
+/// Stops the grants of these removed addresses from following a new record of the same name.
+fn unfollow(tx: &mut Tx<'_>, removed: &[RecordPath]) -> StoreResult<()> {
+    if removed.is_empty() {
+        return Ok(());
+    }
+
+    for grant in Grant::load_all_open(tx)? {
+        for index in lent_address::lost_indexes(&grant, removed) {
+            let followed = grant.followed_selector(index);
+            if followed != *grant.selector(index) {
+                tx.delete(&Key::follower(tx.selector_tag(&followed), grant.id));
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Writes one entry to each peer whose restore waits for a yes. Its relationship is frozen, so nothing

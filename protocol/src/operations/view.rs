@@ -35,7 +35,6 @@ use crate::{
         concern, domain,
         entry_handler::{LogContext, LogLine, LogMessages},
         incarnation, log,
-        postings::Postings,
         relationship::{Freeze, Relationship},
         relays, restore_key, subject,
         subject::load_home_kind,
@@ -196,9 +195,7 @@ pub fn peer_view(
         receipt_words,
         number: relationship.number,
         shown_number: relationship.shown_number(),
-        self_named: subject::is_company(tx)?
-            && relationship.shown_number().is_none()
-            && labels.labels().all(|word| word != relationship.petname),
+        self_named: subject::is_self_named(tx, relationship, &labels)?,
         account: labels.account,
         customer: labels.customer,
         id: relationship.id,
@@ -288,8 +285,11 @@ pub fn undelivered_ends(
     {
         for end in list_undelivered(tx, relationship, grant, evidence.as_ref())? {
             let since = last_contact(tx, relationship)?;
-            // Another copy of this home may renew the lease.
-            let renewed_at = if may_be_older_copy { now } else { since };
+            let renewed_at = if may_be_renewed_elsewhere(tx, relationship)? {
+                Timestamp::NEVER
+            } else {
+                since
+            };
             let Some(until) = grant.readable_until(Some((renewed_at, Timestamp::NEVER))) else {
                 break;
             };
@@ -338,6 +338,12 @@ pub fn undelivered_ends(
         is_superseded: relationship.is_superseded(),
         ..summary
     }))
+}
+
+/// Whether another copy of our home may renew the leases of this peer, so that no lapse is certain.
+pub(crate) fn may_be_renewed_elsewhere(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    Ok(crate::sharing::recalls::may_lack_grants(tx, peer)?
+        || super::relocation::is_unheard_since_forced_cancel(tx, peer.id)?)
 }
 
 /// The end of one selector, or a removal under it, that its holder has not acknowledged.
@@ -494,6 +500,7 @@ struct PeerFacts {
     /// When the newest signed head of its log was made, and until when it is valid.
     newest_head: Option<(Timestamp, Timestamp)>,
     last_contact: Option<Timestamp>,
+    may_be_renewed_elsewhere: bool,
 }
 
 impl PeerFacts {
@@ -502,6 +509,7 @@ impl PeerFacts {
         let suspended =
             relationship.state == PeerState::Restored || relationship.is_contested_by_peer();
         Ok(Self {
+            may_be_renewed_elsewhere: may_be_renewed_elsewhere(tx, &relationship)?,
             petname: relationship.petname,
             state: relationship.state,
             suspended,
@@ -555,13 +563,16 @@ impl<'a, 'tx> PeerCache<'a, 'tx> {
             self.add_status(grant, &mut view)?;
         }
 
-        // `lease_until` counts every post that may have reached the holder. Only one that a relay
-        // is known to have stored puts the lapse off.
-        if grant.direction == Direction::Given && grant.posted_at.is_some() {
-            let stored_at = Postings::load_or_default(self.tx, grant.relationship)?.stored_at;
-            let mut confirmed = grant.clone();
-            confirmed.posted_at = grant.posted_at.min(Some(stored_at));
-            view.lapses = confirmed.lapses_at(self.tx.wall(), lease_head);
+        if grant.is_ours() && facts.may_be_renewed_elsewhere {
+            view.lease_until = view.lease_until.and(grant.not_after);
+        }
+
+        if grant.is_ours() && grant.posted_at.is_some() {
+            view.lapses = grant.own_lapse(self.tx, facts.last_contact)?;
+        }
+        // A company's own loan without a lease gets none at its holder.
+        if grant.lease().is_none() && subject::is_company(self.tx)? {
+            view.lapses = None;
         }
 
         let is_peer_suspended = facts.suspended && view.state == GrantState::Active;

@@ -201,6 +201,12 @@ pub(crate) fn learn(tx: &mut Tx<'_>, peer: &Relationship, extras: &Extras) -> St
     Ok(())
 }
 
+/// The newest card key that a peer has proven.
+pub(crate) fn proven_key(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<Option<[u8; 32]>> {
+    let proven: Option<ProvenKeys> = tx.get(&row_key(PROVEN_KEYS, peer))?;
+    Ok(proven.map(|proven| proven.present))
+}
+
 /// Stores that a peer has proven this card key. One that it has replaced never returns.
 pub(crate) fn remember(tx: &mut Tx<'_>, peer: RelationshipId, key: [u8; 32]) -> StoreResult<()> {
     let mut former = Vec::new();

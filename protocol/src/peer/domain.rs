@@ -1,6 +1,9 @@
 //! Proof of a company's domain: its key signs the domain in each relationship, and a file on the
 //! domain lists the key.
 //!
+//! Every backup holds that key. So a file that names card keys vouches only for a relationship
+//! that has proven one of them.
+//!
 //! The engine keeps the company's key, and the results of checking each peer's claim. The daemon
 //! fetches the file. It asks [`NextCheck`] what to fetch, and reports with [`RecordCheck`].
 
@@ -22,8 +25,8 @@ use crate::{
         time::Timestamp,
     },
     peer::{
-        fallback_addresses::PeerShards, log, quiet_start::QuietStart, relationship::Relationship,
-        subject, watch_event,
+        card_key, fallback_addresses::PeerShards, log, quiet_start::QuietStart,
+        relationship::Relationship, subject, watch_event,
     },
     step::{
         command::{EventKind, NodeKind, PeerState},
@@ -34,7 +37,10 @@ use crate::{
         task::Task,
         tx::{Note, StepResult, Tx},
     },
-    wire::{extras::DomainProof, header::Hash},
+    wire::{
+        extras::{DomainProof, Extras},
+        header::Hash,
+    },
 };
 
 const DAY: Duration = Duration::from_secs(86_400);
@@ -139,6 +145,17 @@ pub(crate) fn sign_proof(tx: &Tx<'_>, tag: &Hash, role: Role) -> StoreResult<Opt
     Ok(Some(proof))
 }
 
+/// The extras by which our profile in a pairing proves our domain, if we have one: its key, and
+/// the card key without which its file vouches for nobody.
+pub(crate) fn prove_while_pairing(tx: &mut Tx<'_>, tag: &Hash, role: Role) -> StoreResult<Extras> {
+    let Some(proof) = sign_proof(tx, tag, role)? else {
+        return Ok(Extras::default());
+    };
+    Ok(Extras::default()
+        .with(&proof)
+        .with(&card_key::prove(tx, tag, role)?))
+}
+
 /// Our proof in a relationship, if we have a domain.
 pub(crate) fn proof_for(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<DomainProof>> {
     sign_proof(tx, &peer.tag, peer.side.role())
@@ -239,7 +256,8 @@ pub enum CheckResult {
 /// claims one, and deleted when the relationship is erased.
 #[derive(Debug, Default, Serialize, Deserialize)]
 struct DomainChecks {
-    /// The claim that was checked last, and the result.
+    /// The claim that was checked last, and the result. A new card key discards any result but a
+    /// denial.
     last: Option<(DomainClaim, CheckResult)>,
     /// The claim that was confirmed last, and when.
     proven: Option<(DomainClaim, Timestamp)>,
@@ -303,6 +321,11 @@ impl DomainChecks {
         self.is_new_key(claim) && self.failures < NEW_KEY_RETRIES
     }
 
+    /// Like [`Self::awaits_new_key`], for a file that lacks only the card key.
+    fn awaits_card_key(&self, claim: &DomainClaim) -> bool {
+        self.is_proven(claim) && self.failures < NEW_KEY_RETRIES
+    }
+
     /// Records that the file named the claim's key, and schedules the next check in about a week.
     fn record_success(&mut self, tx: &mut Tx<'_>, claim: &DomainClaim) {
         let now = tx.wall();
@@ -317,13 +340,9 @@ impl DomainChecks {
         self.next_check_at = now.after(6 * DAY + jitter);
     }
 
-    /// Records a check that proved nothing, and schedules the next one with exponential backoff.
-    fn record_failure(&mut self, claim: &DomainClaim, now: Timestamp) {
-        let longest = if self.awaits_new_key(claim) {
-            NEW_KEY_RETRY
-        } else {
-            DAY
-        };
+    /// Records a check that proved nothing, and schedules the next one with exponential backoff,
+    /// after `longest` at most.
+    fn record_failure(&mut self, longest: Duration, now: Timestamp) {
         let backoff = FIRST_RETRY * (1 << self.failures.min(16));
         self.next_check_at = now.after(backoff.min(longest));
         self.failures = self.failures.saturating_add(1);
@@ -387,6 +406,56 @@ pub(crate) fn schedule_check(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResul
     Ok(())
 }
 
+/// Stores the card key that a company's newest profile proves. If it is new, the file is fetched
+/// again at once, since the last check says nothing about it.
+pub(crate) fn learn_card_key(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    extras: &Extras,
+) -> StoreResult<()> {
+    let former = card_key::proven_key(tx, peer.id)?;
+    card_key::learn(tx, peer, extras)?;
+    if card_key::proven_key(tx, peer.id)? == former {
+        return Ok(());
+    }
+
+    let Some(claim) = current_claim(tx, peer) else {
+        return Ok(());
+    };
+    let mut checks = DomainChecks::load_or_default(tx, peer.id)?;
+    let Some(result) = checks.result_for(&claim) else {
+        return Ok(());
+    };
+
+    if result != CheckResult::NotNamed {
+        checks.last = None;
+    }
+    // A peer can draw key after key, and must not make us fetch without end.
+    if checks.failures < NEW_KEY_RETRIES {
+        checks.next_check_at = tx.wall();
+    }
+    tx.put(&DomainChecks::key(peer.id), &checks);
+    watch_event::emit_for_case(tx, peer, EventKind::DomainNamed, claim.domain);
+    Ok(())
+}
+
+/// What a file that names the peer's domain key says about the peer, given the card keys that it
+/// lists. An older inviter proves none while it pairs, and is neither confirmed nor denied.
+fn judge_card_key(
+    tx: &Tx<'_>,
+    peer: RelationshipId,
+    listed: &[[u8; 32]],
+) -> StoreResult<CheckResult> {
+    if listed.is_empty() {
+        return Ok(CheckResult::Named);
+    }
+    Ok(match card_key::proven_key(tx, peer)? {
+        Some(key) if listed.contains(&key) => CheckResult::Named,
+        Some(_) => CheckResult::NotNamed,
+        None => CheckResult::NoAnswer,
+    })
+}
+
 /// Schedules a fetch of a proven domain's file after a failed dial, since it may list the peer's
 /// new address. Fetches slow down to once a day. `undelivered_end` is the time of the newest
 /// revocation or removal that the peer has not received, and makes them more frequent.
@@ -439,9 +508,11 @@ pub fn status(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Standing>>
     let result = claim.as_ref().and_then(|claim| checks.result_for(claim));
     let was_named = matches!(checks.last, Some((_, CheckResult::Named)));
     let is_new_key = claim.as_ref().is_some_and(|claim| checks.is_new_key(claim));
+    let has_new_card_key =
+        checks.last.is_none() && claim.as_ref().is_some_and(|claim| checks.is_proven(claim));
     // A proof is checked again within seven days, so one that is eight days old is stale.
     let state = match (&checks.proven, result) {
-        (Some(_), None) if is_new_key && was_named => State::Checking,
+        (Some(_), None) if (is_new_key && was_named) || has_new_card_key => State::Checking,
         (None, None) => State::Checking,
         (None, Some(CheckResult::NotNamed)) => State::Denied,
         (None, Some(_)) => State::Unchecked,
@@ -526,7 +597,7 @@ fn check_for(tx: &Tx<'_>, peer: &Relationship, wait: Duration) -> Option<DomainC
     })
 }
 
-/// The multiaddrs and mailboxes in a domain's file, as it has them.
+/// The multiaddrs, mailboxes and card keys in a domain's file, as it has them.
 #[derive(Clone, Debug, Default)]
 pub struct ListedAddresses {
     /// The multiaddrs of the company as a whole.
@@ -536,6 +607,8 @@ pub struct ListedAddresses {
     pub shards: Vec<Vec<String>>,
     /// The mailboxes of the company's counter. Only the first [`RELAYS_MAX`] count.
     pub counter: Vec<MailboxAddress>,
+    /// The card keys of the company's nodes. The file of an older company has none.
+    pub card_keys: Vec<[u8; 32]>,
 }
 
 /// Stores the result of a check with the addresses that the file lists, and plans the next one.
@@ -621,13 +694,17 @@ impl Task for RecordCheck {
         }
 
         let is_current = current_claim(tx, &peer).as_ref() == Some(&claim);
+        let names_domain_key = result == CheckResult::Named;
         if result != CheckResult::NoAnswer {
-            let listed = if result == CheckResult::Named && is_current {
-                listed
+            // The card key does not count here, since a restored company proves its new one only
+            // once we have found it.
+            let nothing = ListedAddresses::default();
+            let listed = if names_domain_key && is_current {
+                &listed
             } else {
-                ListedAddresses::default()
+                &nothing
             };
-            store_listed_addresses(tx, &mut peer, &mut checks.shards, &listed);
+            store_listed_addresses(tx, &mut peer, &mut checks.shards, listed);
         }
 
         // A failed fetch counts as `NotNamed` if the last check of this claim said so, or if the
@@ -636,14 +713,19 @@ impl Task for RecordCheck {
             Some(previous) => previous == CheckResult::NotNamed,
             None => checks.proven.is_some(),
         };
-        if result == CheckResult::NoAnswer && keeps_denial {
+        if names_domain_key {
+            result = judge_card_key(tx, peer.id, &listed.card_keys)?;
+        } else if result == CheckResult::NoAnswer && keeps_denial {
             result = CheckResult::NotNamed;
         }
 
+        let awaits_card_key = names_domain_key && checks.awaits_card_key(&claim);
         if result == CheckResult::Named {
             checks.record_success(tx, &claim);
+        } else if awaits_card_key || checks.awaits_new_key(&claim) {
+            checks.record_failure(NEW_KEY_RETRY, now);
         } else {
-            checks.record_failure(&claim, now);
+            checks.record_failure(DAY, now);
         }
 
         if let Some((proven, _)) = checks.proven.as_ref()

@@ -10,8 +10,8 @@ use crate::{
         address::parse_multiaddr,
         local_network::{LocalPlace, Locality, PrivateAddresses},
     },
-    peer::relationship::{Relationship, Side},
-    step::{command::NodeKind, tx::Tx},
+    peer::{relationship::{Relationship, Side}, relays},
+    step::{command::NodeKind, store::StoreResult, tx::Tx},
 };
 
 /// Whether a dial carries a revocation.
@@ -19,6 +19,18 @@ use crate::{
 pub(crate) enum DialPurpose {
     Routine,
     Revocation,
+}
+
+impl DialPurpose {
+    /// How a dial with a revocation counts. Nothing goes around a relay's proxy, so a node that has one
+    /// dials no more than at other times.
+    pub(crate) fn for_revocation(tx: &Tx<'_>) -> StoreResult<Self> {
+        Ok(if relays::uses_proxy(tx)? {
+            Self::Routine
+        } else {
+            Self::Revocation
+        })
+    }
 }
 
 impl Relationship {
@@ -57,7 +69,7 @@ impl Relationship {
     }
 
     /// The private addresses that a dial of this peer may try. A revocation may try the last one
-    /// in more networks, since no announcement passes a router or a tunnel.
+    /// in any network, since no announcement passes a router or a tunnel.
     pub(crate) fn private_addresses(&self, purpose: DialPurpose) -> PrivateAddresses {
         let Locality::Restricted {
             place,

@@ -28,6 +28,7 @@ pub mod invitation;
 mod invitation_index;
 pub mod invitation_mailboxes;
 mod inviter;
+pub(crate) mod lost_cards;
 pub(crate) mod opening;
 mod pairing_table;
 pub(crate) mod prekeys;
@@ -61,6 +62,7 @@ use crate::{
     },
     peer::{
         arrival::Arrival,
+        card_key,
         chosen_labels::ChosenLabels,
         company_key, naming,
         petname::{find_free_petname, numbered_name, petname_from_own_name, short_number},
@@ -226,6 +228,7 @@ fn create_relationship(
         relationship.set_first_place(place);
     }
     company_key::learn(tx, &relationship, extras)?;
+    card_key::learn(tx, &relationship, extras)?;
 
     crate::peer::domain::schedule_check(tx, &relationship)?;
     relationship.save(tx);

@@ -12,7 +12,7 @@ use crate::{
         codec::Coded,
         limits::{LEASE_DEFAULT, LEASE_MAX},
     },
-    step::{store::StoreResult, table::Key, tx::Tx},
+    step::{command::Mode, store::StoreResult, table::Key, tx::Tx},
 };
 
 /// What a node runs on.
@@ -41,12 +41,13 @@ impl Platform {
         Ok(())
     }
 
-    /// The lease of a grant that names none.
+    /// The lease of a grant that names none. `None` if its holder gets no copy, or may keep it.
     #[must_use]
-    pub const fn default_lease(self) -> Duration {
-        match self {
-            Self::Computer => LEASE_DEFAULT,
-            Self::Phone => LEASE_MAX,
+    pub const fn default_lease(self, mode: Mode) -> Option<Duration> {
+        match (mode, self) {
+            (Mode::Follow, Self::Computer) => Some(LEASE_DEFAULT),
+            (Mode::Follow, Self::Phone) | (Mode::Once, _) => Some(LEASE_MAX),
+            (Mode::Reference | Mode::Give, _) => None,
         }
     }
 }

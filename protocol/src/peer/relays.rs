@@ -9,6 +9,7 @@ use crate::{
         refusal::Refusal,
         relay::{Area, Category, NamedBy, Proxy, RelayAccess, RelayUrl, UrlWithLogin},
     },
+    peer::home_kind,
     step::{
         outside_secrets::{SecretKind, SecretSlot, SlotContent},
         shared::{self, SharedKind},
@@ -66,6 +67,10 @@ impl RelaysRow {
     /// Stores this as the list of our relays, and has the change announced to peers and shards.
     /// The relays that it no longer has are added to the list of removed ones.
     fn save(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
+        if home_kind::is_company(tx)? {
+            FormerAccesses::note_change(tx, &self.0)?;
+        }
+
         let mut removed = Removed::load(tx)?;
         removed
             .0
@@ -115,6 +120,51 @@ impl Removed {
         }
         Ok(())
     }
+}
+
+/// How the relays that were last removed were contacted, the latest first. A company's withdrawals
+/// of its offers go there, and never around a proxy.
+#[derive(Default, Serialize, Deserialize)]
+struct FormerAccesses(Vec<RelayAccess>);
+
+impl Coded for FormerAccesses {}
+
+impl FormerAccesses {
+    const NAME: &str = "former relays";
+
+    fn load(tx: &Tx<'_>) -> StoreResult<Self> {
+        Ok(tx.get(&Key::meta(Self::NAME))?.unwrap_or_default())
+    }
+
+    /// Adds our relays that the `new` list lacks, and drops those that it has.
+    fn note_change(tx: &mut Tx<'_>, new: &[Relay]) -> StoreResult<()> {
+        let Self(before) = Self::load(tx)?;
+        let mut accesses = Vec::from_iter(load_ours(tx)?.iter().map(Relay::access));
+        accesses.extend_from_slice(&before);
+        accesses.retain(|access| new.iter().all(|relay| relay.url != access.url));
+        accesses.truncate(PEER_MAILBOXES_MAX);
+
+        if accesses != before {
+            tx.put(&Key::meta(Self::NAME), &Self(accesses));
+        }
+        Ok(())
+    }
+}
+
+/// How a relay that is ours, or was until lately, is contacted. `None` for any other.
+pub(crate) fn present_or_former_access(
+    tx: &Tx<'_>,
+    url: &RelayUrl,
+) -> StoreResult<Option<RelayAccess>> {
+    let ours = load_ours(tx)?;
+    let FormerAccesses(former) = FormerAccesses::load(tx)?;
+    let mut accesses = ours.iter().map(Relay::access).chain(former);
+    let Some(mut access) = accesses.find(|access| access.url == *url) else {
+        return Ok(None);
+    };
+
+    add_proxy_login(tx, &mut access)?;
+    Ok(Some(access))
 }
 
 /// Our relays as a company's shards share them, each with its proxy's login.

@@ -216,6 +216,39 @@ fn unknown_name_refusal(tx: &Tx<'_>, name: &str) -> StoreResult<Refusal> {
     })
 }
 
+/// In a company's home, refuses a name that a customer chose. Whatever lends or gives to a peer by
+/// name runs this first, since anybody can choose any name.
+#[derive(Debug)]
+pub struct RejectSelfChosenName(pub String);
+
+impl Task for RejectSelfChosenName {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        let Some(PeerRef(id)) = tx.get(&Key::petname(tx.petname_tag(&self.0)))? else {
+            return Ok(());
+        };
+
+        let peer = Relationship::load(tx, id)?;
+        if is_self_named(tx, &peer, &ChosenLabels::load_or_default(tx, id)?)? {
+            return Err(unknown_name_refusal(tx, &self.0)?.into());
+        }
+        Ok(())
+    }
+}
+
+/// Whether this is a company's home, and the peer's petname is neither its short number nor one of
+/// the `labels` that the company chose.
+pub(crate) fn is_self_named(
+    tx: &Tx<'_>,
+    peer: &Relationship,
+    labels: &ChosenLabels,
+) -> StoreResult<bool> {
+    Ok(is_company(tx)?
+        && peer.shown_number().is_none()
+        && labels.labels().all(|label| label != peer.petname))
+}
+
 /// Refuses if one of these records is about a different customer than the one named with it.
 /// Commands that write values run this first, so that a reused account number does not hand over
 /// the record.

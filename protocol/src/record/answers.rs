@@ -1,11 +1,11 @@
-//! The computed answers that were disclosed, each fixed for its month (`docs/protocol/lending.md`
-//! §10.6).
+//! The computed answers that were disclosed (`docs/protocol/lending.md` §10.6). One that comes from
+//! imports is fixed for its month, and one that comes from a typed field follows its corrections.
 //!
 //! The node computes answers, and the engine sees a value only in the step that discloses it. They
 //! are not records, so nothing that writes, removes, imports, searches or exports records reaches
 //! them. Lending reads them through [`super::current_value`] and `value_at_version`. An answer's
 //! version is its position in the list, which only grows: by seven small entries a month at most,
-//! unless the clock is set back and forth.
+//! unless the person corrects a source or the clock is set back and forth.
 
 use serde::{Deserialize, Serialize};
 
@@ -90,13 +90,17 @@ impl Task for PinAnswers {
 }
 
 /// Stores freshly computed answers as the ones that are lent from now on, and returns the values
-/// that may be disclosed. An answer that was already disclosed in that month keeps its first value.
-/// Refuses in a company's home.
+/// that may be disclosed. An answer that was already disclosed in that month keeps its value, unless
+/// it comes from typed fields. Refuses in a company's home.
 pub(crate) fn fix_for_month(
     tx: &mut Tx<'_>,
     computed: MonthlyAnswers,
 ) -> StepResult<Vec<(ComputedAnswer, Scalar)>> {
-    let MonthlyAnswers { month, mut values } = computed;
+    let MonthlyAnswers {
+        month,
+        mut values,
+        typed,
+    } = computed;
     if values.is_empty() {
         return Ok(values);
     }
@@ -107,12 +111,13 @@ pub(crate) fn fix_for_month(
     let mut fixed = load_all(tx)?;
     let count_before = fixed.len();
     for (answer, value) in &mut values {
-        if let Some(first) = fixed.iter().find(|earlier| earlier.is_for(*answer, month)) {
-            value.clone_from(&first.value);
+        let disclosed = fixed.iter().rfind(|earlier| earlier.is_for(*answer, month));
+        if let Some(disclosed) = disclosed.filter(|_| !typed.contains(answer)) {
+            value.clone_from(&disclosed.value);
         }
 
         let latest = fixed.iter().rfind(|earlier| earlier.answer == *answer);
-        if !latest.is_some_and(|latest| latest.is_for(*answer, month)) {
+        if !latest.is_some_and(|latest| latest.is_for(*answer, month) && latest.value == *value) {
             fixed.push(FixedAnswer {
                 answer: *answer,
                 month,
@@ -149,12 +154,23 @@ pub(crate) fn find_newest(
 }
 
 /// Whether the value of a computed answer that was lent at `lent_at` is still current: its month is
-/// not over, and no other value was disclosed since.
+/// not over, no other value was disclosed since, and the person has not corrected its source.
 pub(crate) fn is_unchanged_since(
     tx: &Tx<'_>,
     answer: ComputedAnswer,
     lent_at: Timestamp,
 ) -> StoreResult<bool> {
+    for source in answer.typed_sources() {
+        let path = source.parse().expect("each source is a path");
+        let is_corrected = match super::current_value(tx, &path)? {
+            Some(current) => current.at > lent_at,
+            None => !answer.drifts_with_imports(),
+        };
+        if is_corrected {
+            return Ok(false);
+        }
+    }
+
     let newest = load_all(tx)?
         .into_iter()
         .rfind(|fixed| fixed.answer == answer);

@@ -138,11 +138,27 @@ pub fn remove(tx: &mut Tx<'_>, fingerprint: &str) -> StoreResult<()> {
         return Ok(());
     };
 
-    for number in 0..header.file.part_count() {
-        tx.delete(&Key::file_part(tag, number));
+    for key in row_keys(tx, &header.file) {
+        tx.delete(&key);
     }
-    tx.delete(&Key::file(tag));
     Job::schedule_reseal(tx, tag[0])
+}
+
+/// All files that are whole.
+pub fn list(tx: &Tx<'_>) -> StoreResult<Vec<FileInfo>> {
+    let headers = tx.scan_values::<FileHeader>(&Key::table(Table::Files))?;
+    Ok(headers
+        .into_iter()
+        .filter(|header| header.written_parts == header.file.part_count())
+        .map(|header| header.file)
+        .collect())
+}
+
+/// The keys of all rows of a file.
+pub(crate) fn row_keys(tx: &Tx<'_>, file: &FileInfo) -> Vec<Key> {
+    let tag = tx.file_tag(&file.fingerprint);
+    let parts = (0..file.part_count()).map(|number| Key::file_part(tag, number));
+    parts.chain([Key::file(tag)]).collect()
 }
 
 /// The fingerprints of up to `limit` files after this one, including those that are not whole.

@@ -1,7 +1,7 @@
 //! Asks: a company's requests to read fields for a purpose. An unanswered ask grants nothing.
 //!
 //! The states are `Open -> Granted | Partly | Declined | Withdrawn`. An ask that has ended never
-//! reopens.
+//! reopens, but the lender can add what she left out of one that is `Partly` granted.
 
 use std::time::Duration;
 
@@ -11,7 +11,7 @@ use crate::{
     model::{
         codec::Coded,
         id::{AskId, GrantId, RelationshipId},
-        limits::{OPEN_ASKS_MAX, TEXT_MAX_BYTES},
+        limits::{LEASE_MAX, OPEN_ASKS_MAX, TEXT_MAX_BYTES},
         path::Selector,
         postal,
         purpose::Purpose,
@@ -41,11 +41,12 @@ use crate::{
         },
         store::StoreResult,
         table::{Key, Table},
+        task::Task,
         tx::{Note, StepError, StepResult, Tx},
     },
     wire::{
         body::{Answered, AskEnd, Asked},
-        extras::{AskTerms, Clause, Extras, OrderNumber},
+        extras::{AskTerms, Clause, Extras, OrderNumber, ProposedLease},
         statement::{ASK_CASE, OpenCase},
     },
 };
@@ -94,6 +95,8 @@ pub struct Ask {
     pub is_for_order: bool,
     /// The number of that order, if the shop asks because a parcel code does not serve it.
     pub order: Option<String>,
+    /// The lease that it proposes in place of the lender's default.
+    pub proposed_lease: Option<ProposedLease>,
 }
 
 impl Coded for Ask {}
@@ -132,6 +135,7 @@ impl Ask {
             answers_grant: None,
             is_for_order: false,
             order: None,
+            proposed_lease: None,
             terms: planned
                 .clauses
                 .map(|clauses| sets::with_random_salt(tx, clauses)),
@@ -143,6 +147,15 @@ impl Ask {
         self.is_for_order && self.direction == AskDirection::In && self.grant.is_some()
     }
 
+    /// The lease that an answer gets in place of the lender's default. That of an order outlasts its
+    /// loan, so that the shop can print the label while her phone stays closed.
+    pub(crate) fn lease(&self) -> Option<Duration> {
+        if self.is_for_order {
+            return Some(LEASE_MAX);
+        }
+        self.proposed_lease.map(ProposedLease::duration)
+    }
+
     /// Everything that it asks for, required first.
     pub fn selectors(&self) -> impl Iterator<Item = &Selector> {
         self.required.iter().chain(&self.optional)
@@ -152,7 +165,8 @@ impl Ask {
     fn send(&self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<u64> {
         let extras = Extras::from_option(self.terms.as_ref())
             .with_optional(recipients::to_extra(&self.recipients, self.selectors()))
-            .with_optional(self.order.clone().map(OrderNumber));
+            .with_optional(self.order.clone().map(OrderNumber))
+            .with_optional(self.proposed_lease);
         log::append_with_extras(tx, peer, &self.to_body(), &extras, None)
     }
 
@@ -207,6 +221,7 @@ impl Ask {
             benefit: non_empty(&self.benefit),
             mode: self.mode,
             until: self.until,
+            lease: self.lease().filter(|_| self.mode.is_leased()),
             terms: self.terms.as_ref().map(|terms| terms_label(&terms.clauses)),
             at: self.at,
             state: self.state,
@@ -250,7 +265,13 @@ pub fn create(
     optional: &[Selector],
     reason: Option<&str>,
     benefit: Option<&str>,
+    lease: Option<Duration>,
 ) -> StepResult<(Ask, u64)> {
+    if lease.is_some() && !lending.mode.is_leased() {
+        let mode = lending.mode.as_str().to_owned();
+        return Err(Refusal::NoLease { mode }.into());
+    }
+
     let asking = PairingAsk {
         required: lending.selectors.clone(),
         optional: optional.to_vec(),
@@ -263,7 +284,10 @@ pub fn create(
         terms: lending.terms.clone(),
     };
     let planned = plan(tx, asking, tx.wall())?;
-    send_planned(tx, relationship, planned)
+    let mut ask = Ask::from_planned(tx, relationship.id, planned)?;
+    ask.proposed_lease = lease.map(ProposedLease::from_duration).transpose()?;
+    let sequence = send_new(tx, relationship, &mut ask)?;
+    Ok((ask, sequence))
 }
 
 /// Validates an ask without sending it, makes each address in it whole, and replaces the name of
@@ -442,6 +466,64 @@ pub(crate) fn find_open_incoming(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Ask
     require_open(ask)
 }
 
+/// Finds the incoming ask that an answer with these selectors is for. It must be open, or the answer
+/// must only add what earlier ones left out.
+pub(crate) fn find_answerable(tx: &Tx<'_>, id_prefix: &str, only: &[Selector]) -> StepResult<Ask> {
+    let ask = Ask::find_by_prefix(tx, id_prefix)?;
+    let answerable = answerable_selectors(tx, &ask)?;
+    if !only.is_empty() && only.iter().all(|selector| answerable.contains(selector)) {
+        return Ok(ask);
+    }
+    find_open_incoming(tx, id_prefix)
+}
+
+/// Lists the selectors of the ask with this id prefix that an answer of ours can still lend.
+#[derive(Debug)]
+pub struct ListAnswerable(pub String);
+
+impl Task for ListAnswerable {
+    type Output = Vec<Selector>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Selector>> {
+        let ask = Ask::find_by_prefix(tx, &self.0)?;
+        Ok(answerable_selectors(tx, &ask)?)
+    }
+}
+
+/// All selectors of an open incoming ask, or those that the answers to it have left out. An order
+/// has one loan, which its parcel code names, and an assistant's ask has one too.
+fn answerable_selectors(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
+    if ask.is_ours() {
+        return Ok(Vec::new());
+    }
+    if ask.state == AskState::Open {
+        return Ok(ask.selectors().cloned().collect());
+    }
+
+    let peer = Relationship::load(tx, ask.relationship)?;
+    let has_one_loan = ask.is_for_order || peer.their_profile.kind == NodeKind::Agent;
+    if ask.state != AskState::Partly || has_one_loan {
+        return Ok(Vec::new());
+    }
+    unlent_selectors(tx, ask)
+}
+
+/// The selectors of an ask that no grant has answered, whether or not that grant still runs.
+fn unlent_selectors(tx: &Tx<'_>, ask: &Ask) -> StoreResult<Vec<Selector>> {
+    let mut unlent: Vec<Selector> = ask.selectors().cloned().collect();
+    for grant in Grant::load_all_with(tx, ask.relationship)? {
+        if grant.ask == Some(ask.id) && grant.is_ours() != ask.is_ours() {
+            unlent.retain(|selector| !names(&grant, selector));
+        }
+    }
+    Ok(unlent)
+}
+
+fn names(grant: &Grant, selector: &Selector) -> bool {
+    let mut selectors = grant.selectors.iter();
+    selectors.any(|lent| lent.selector == *selector)
+}
+
 /// Finds an open outgoing ask by a prefix of its id.
 pub(crate) fn find_open_outgoing(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Ask> {
     let ask = Ask::find_by_prefix(tx, id_prefix)?;
@@ -521,36 +603,30 @@ pub(crate) fn mark_answered(
         return Ok(());
     }
 
-    let mut lent: Vec<_> = grant
-        .selectors
-        .iter()
-        .map(|lent| lent.selector.clone())
-        .collect();
-    match ask.state {
-        AskState::Open => ask.grant = Some(grant.shown_id),
-        // Computed answers come in a second grant, which adds to the first.
-        AskState::Partly
-            if ask.answers_grant.is_none() && Mode::default_for(&lent) == Mode::Once =>
-        {
-            let first = Grant::load_open_with(tx, relationship.id)?
-                .into_iter()
-                .find(|open| Some(open.shown_id) == ask.grant);
-            if let Some(first) = first {
-                lent.extend(first.selectors.into_iter().map(|lent| lent.selector));
+    let was_open = ask.state == AskState::Open;
+    let unlent = match ask.state {
+        AskState::Open => {
+            ask.grant = Some(grant.shown_id);
+            ask.selectors().cloned().collect()
+        }
+        // A further grant adds to the first: it has the computed answers, or what was left out.
+        AskState::Partly => {
+            let lent = grant.selectors.iter().map(|lent| &lent.selector);
+            if Mode::default_for(lent) == Mode::Once {
+                ask.answers_grant.get_or_insert(grant.shown_id);
             }
-            ask.answers_grant = Some(grant.shown_id);
+            unlent_selectors(tx, &ask)?
         }
         _ => return Ok(()),
-    }
+    };
 
-    ask.state = if ask.selectors().all(|asked| lent.contains(asked)) {
+    ask.state = if unlent.iter().all(|selector| names(grant, selector)) {
         AskState::Granted
     } else {
         AskState::Partly
     };
     ask.save(tx);
-    // The second grant of an ask emits no second event.
-    if ask.answers_grant.is_none() {
+    if was_open {
         emit_event(tx, relationship, &ask, EventKind::Answered);
     }
     Ok(())
@@ -686,6 +762,7 @@ impl EntryHandler for Asked {
             answers_grant: None,
             is_for_order: order.is_some(),
             order,
+            proposed_lease: entry.extras().get(),
             terms: entry.extras().get(),
         };
 

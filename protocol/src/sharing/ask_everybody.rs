@@ -1,8 +1,8 @@
 //! Sends the same ask to all customers of a company, in a job that survives a restart.
 //!
 //! Each customer gets an ordinary ask. Those who have nothing new to answer are skipped, so asking
-//! again reaches only those who have joined, declined or revoked something since. The last round
-//! stays stored with its counts.
+//! again reaches only those who have joined or revoked something since. So are those whose last
+//! word on that purpose was no. The last round stays stored with its counts.
 
 use serde::{Deserialize, Serialize};
 
@@ -16,7 +16,7 @@ use crate::{
         recipients,
     },
     step::{
-        command::{Mode, PairingAsk, PeerState, Recipient},
+        command::{AskState, Mode, PairingAsk, PeerState, Recipient},
         job::Job,
         store::StoreResult,
         table::{Key, Table},
@@ -46,6 +46,10 @@ pub struct Tally {
     /// They could not be asked, for example because the relationship is frozen or too many asks are
     /// open.
     pub unable: u64,
+    /// They said no to an ask for this purpose, and have lent nothing for it since. A stored round
+    /// has this count in a row of its own.
+    #[serde(skip)]
+    pub declined: u64,
 }
 
 /// How far a round has come.
@@ -80,6 +84,23 @@ fn round_key() -> Key {
     Key::meta("ask-everybody")
 }
 
+impl Round {
+    fn save(&self, tx: &mut Tx<'_>) {
+        tx.put(&round_key(), self);
+        tx.put(&declined_key(), &DeclinedCount(self.tally.declined));
+    }
+}
+
+/// [`Tally::declined`] of the stored round.
+#[derive(Default, Serialize, Deserialize)]
+struct DeclinedCount(u64);
+
+impl Coded for DeclinedCount {}
+
+fn declined_key() -> Key {
+    Key::meta("ask-everybody-declined")
+}
+
 /// Validates the ask that all customers are to get. Refuses in a person's home.
 fn plan(tx: &Tx<'_>, asking: PairingAsk) -> StepResult<PlannedAsk> {
     subject::require_company(tx)?;
@@ -92,6 +113,7 @@ enum Eligibility {
     NotCustomer,
     AlreadyLending,
     AlreadyAsked,
+    Declined,
     Unable,
 }
 
@@ -107,6 +129,7 @@ fn select_or_count(
         Eligibility::NotCustomer => {}
         Eligibility::AlreadyLending => tally.lending += 1,
         Eligibility::AlreadyAsked => tally.waiting += 1,
+        Eligibility::Declined => tally.declined += 1,
         Eligibility::Unable => tally.unable += 1,
     }
     Ok(false)
@@ -142,11 +165,40 @@ fn eligibility(
 
     if missing.is_empty() {
         Ok(Eligibility::AlreadyAsked)
+    } else if has_declined(question, tx, peer)? {
+        Ok(Eligibility::Declined)
     } else if peer.state != PeerState::Paired || peer.is_contested_by_peer() {
         Ok(Eligibility::Unable)
     } else {
         Ok(Eligibility::Eligible)
     }
+}
+
+/// Whether the peer said no to an ask for the purpose of `question`, and has lent nothing for that
+/// purpose since the ask was made. Asking for other fields is no way around that no.
+fn has_declined(question: &PlannedAsk, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+    let mut declined = Ask::load_all_with(tx, peer.id)?;
+    declined.retain(|ask| {
+        ask.is_ours() && ask.state == AskState::Declined && ask.purpose == question.purpose
+    });
+    let Some(asked_at) = declined.iter().map(|ask| ask.at).max() else {
+        return Ok(false);
+    };
+
+    // A grant that answers an ask may have come before the no, so it counts from that ask.
+    for grant in Grant::load_all_with(tx, peer.id)? {
+        if grant.is_ours() || grant.purpose != question.purpose {
+            continue;
+        }
+        let answered = match grant.ask {
+            Some(id) => Ask::find(tx, peer.id, id)?,
+            None => None,
+        };
+        if answered.map_or(grant.not_before, |ask| ask.at) > asked_at {
+            return Ok(false);
+        }
+    }
+    Ok(true)
 }
 
 /// Returns the selectors of `question` that the peer does not yet lend us for its purpose and for
@@ -209,7 +261,7 @@ impl Task for CountPage {
         let question = plan(tx, self.question)?;
         let page = Relationship::load_page(tx, self.after, COUNTED_AT_ONCE)?;
         tx.prefetch(
-            [Table::Grants, Table::Asks],
+            [Table::Grants, Table::Asks, Table::EndedAsks],
             page.iter().map(|peer| peer.id),
         )?;
         for peer in &page {
@@ -250,7 +302,7 @@ impl Task for BeginRound {
             tally: Tally::default(),
             after: None,
         };
-        tx.put(&round_key(), &round);
+        round.save(tx);
         Job::AskEverybody.start(tx);
         Ok(round)
     }
@@ -264,7 +316,12 @@ impl Task for LastRound {
     type Output = Option<Round>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Round>> {
-        Ok(tx.get(&round_key())?)
+        let Some(mut round) = tx.get::<Round>(&round_key())? else {
+            return Ok(None);
+        };
+        let DeclinedCount(declined) = tx.get(&declined_key())?.unwrap_or_default();
+        round.tally.declined = declined;
+        Ok(Some(round))
     }
 }
 
@@ -277,7 +334,7 @@ pub(crate) fn run_step(tx: &mut Tx<'_>) -> StepResult<bool> {
 
     let page = Relationship::load_page(tx, round.after, ASKED_AT_ONCE)?;
     tx.prefetch(
-        [Table::Grants, Table::Asks, Table::OwnLogs],
+        [Table::Grants, Table::Asks, Table::EndedAsks, Table::OwnLogs],
         page.iter().map(|peer| peer.id),
     )?;
     for peer in &page {
@@ -296,7 +353,7 @@ pub(crate) fn run_step(tx: &mut Tx<'_>) -> StepResult<bool> {
         round.stage = Stage::Done;
     }
 
-    tx.put(&round_key(), &round);
+    round.save(tx);
     Ok(round.stage == Stage::Running)
 }
 
@@ -322,7 +379,7 @@ fn ask_and_count(tx: &mut Tx<'_>, peer: &Relationship, round: &mut Round) -> Ste
 pub(crate) fn stop(tx: &mut Tx<'_>) -> StepResult<()> {
     if let Some(mut round) = LastRound.run(tx)? {
         round.stage = Stage::Stopped;
-        tx.put(&round_key(), &round);
+        round.save(tx);
     }
     Ok(())
 }

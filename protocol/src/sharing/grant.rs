@@ -23,11 +23,12 @@ use crate::{
         relay::ComputedAnswer,
         time::Timestamp,
     },
-    peer::{case::Case, relationship::Relationship},
+    peer::{case::Case, postings::Postings, relationship::Relationship, subject},
     sharing::recipients,
     step::{
         command::{
-            Direction, GrantState, GrantView, Mode, Parcel, PurgeState, Recipient, UnconfirmedPurge,
+            Direction, GrantState, GrantView, Mode, NodeKind, Parcel, PurgeState, Recipient,
+            UnconfirmedPurge,
         },
         store::StoreResult,
         table::Key,
@@ -62,7 +63,7 @@ pub struct Grant {
     /// When it expires. `None` if it has no end.
     pub not_after: Option<Timestamp>,
     /// How long after the lender's newest head the holder may read its copy
-    /// (`docs/protocol/core.md` §12).
+    /// (`docs/protocol/core.md` §12). An earlier program sent none in mode once.
     pub lease_ms: Option<u64>,
     /// The limit on live reads. It is 0 outside mode reference.
     pub reads_per_hour: u32,
@@ -195,7 +196,7 @@ pub struct GrantTerms {
     pub mode: Mode,
     /// When the grant expires. `None` for no end.
     pub until: Option<Timestamp>,
-    /// The lease, in mode follow only. `None` selects the platform's default.
+    /// The lease of the holder's copy. `None` selects the platform's default.
     pub lease: Option<Duration>,
     /// The ask that the grant answers.
     pub ask: Option<AskId>,
@@ -544,10 +545,37 @@ impl Grant {
         self.address_indexes(index).len() == postal::Line::ALL.len()
     }
 
-    /// The lease, where there is one.
+    /// The lease that its holder is known to enforce.
     #[must_use]
     pub fn lease(&self) -> Option<Duration> {
         self.lease_ms.map(Duration::from_millis)
+    }
+
+    /// The lease that has to be renewed, since its holder may enforce it. A company does so for a
+    /// person's grant that came without one.
+    pub(crate) fn lease_to_renew(&self) -> Option<Duration> {
+        let is_ours_once = self.direction == Direction::Given && self.mode == Mode::Once;
+        self.lease().or(is_ours_once.then_some(LEASE_MAX))
+    }
+
+    /// Gives the longest lease to a copy that a company holds of a person, if it came without one.
+    /// Returns whether it did.
+    pub(crate) fn impose_lease(&mut self, tx: &Tx<'_>, lender: &Relationship) -> StoreResult<bool> {
+        let lacks_lease = self.direction == Direction::Held
+            && self.mode.is_leased()
+            && self.lease_ms.is_none()
+            && lender.their_profile.kind != NodeKind::Company
+            && subject::is_company(tx)?;
+        if lacks_lease {
+            self.lease_ms = Some(LEASE_MAX.as_secs() * 1_000);
+        }
+        Ok(lacks_lease)
+    }
+
+    /// What screens call the order whose loan this is: the shop's number, or else the parcel code.
+    pub(crate) fn order_name(&self) -> Option<String> {
+        let parcel = self.parcel.as_ref()?;
+        Some(parcel.order.clone().unwrap_or(parcel.code.to_string()))
     }
 
     /// The grant as users see it. `newest_head` describes the lender's newest head: its time, and
@@ -680,10 +708,12 @@ impl Grant {
     /// `newest_head` is as in [`Self::lease_until`].
     #[must_use]
     pub fn readable_until(&self, newest_head: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
-        match self.mode {
-            Mode::Follow => self.lease_until(newest_head),
-            Mode::Once => Some(self.not_after.unwrap_or(Timestamp::NEVER)),
-            Mode::Reference | Mode::Give => None,
+        if !self.mode.is_leased() {
+            None
+        } else if self.lease().is_some() {
+            self.lease_until(newest_head)
+        } else {
+            Some(self.not_after.unwrap_or(Timestamp::NEVER))
         }
     }
 
@@ -700,8 +730,20 @@ impl Grant {
         if self.state(now) != GrantState::Active || reliable_until <= signed_at {
             return None;
         }
-        self.lease_until(newest_head)
+        self.end_of_lease(self.lease_to_renew()?, newest_head)
             .filter(|lapse| self.not_after.is_none_or(|end| *lapse < end))
+    }
+
+    /// Like [`Self::lapses_at`], for a grant of ours whose holder was last heard at `last_contact`.
+    /// Only a post that a relay is known to have stored puts the lapse off.
+    pub(crate) fn own_lapse(&self, tx: &Tx<'_>, last_contact: Option<Timestamp>) -> StoreResult<Option<Timestamp>> {
+        let stored_at = Postings::load_or_default(tx, self.relationship)?.stored_at;
+        let confirmed = Self {
+            posted_at: self.posted_at.min(Some(stored_at)),
+            ..self.clone()
+        };
+        let renewed_at = last_contact.unwrap_or(self.not_before);
+        Ok(confirmed.lapses_at(tx.wall(), Some((renewed_at, Timestamp::NEVER))))
     }
 
     /// Until when the grant's lease lets the holder read its copy. `newest_head` holds the time at
@@ -709,7 +751,14 @@ impl Grant {
     /// without a lease or a head.
     #[must_use]
     pub fn lease_until(&self, newest_head: Option<(Timestamp, Timestamp)>) -> Option<Timestamp> {
-        let lease = self.lease()?;
+        self.end_of_lease(self.lease()?, newest_head)
+    }
+
+    fn end_of_lease(
+        &self,
+        lease: Duration,
+        newest_head: Option<(Timestamp, Timestamp)>,
+    ) -> Option<Timestamp> {
         let (at, until) = newest_head?;
         // The holder may have fetched a newer head that we posted at a relay.
         let at = self.posted_at.map_or(at, |posted| posted.max(at));

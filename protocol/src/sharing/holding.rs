@@ -82,6 +82,7 @@ pub fn apply_granted(
     grant.lease_ms = body
         .lease_ms
         .map(|lease| lease.clamp(min_lease_ms, max_lease_ms));
+    grant.impose_lease(tx, relationship)?;
     // The total charged to the peer's budget only grows, so it orders the peer's grants.
     grant.order = total_bytes;
     grant.recipients = listed_recipients;

@@ -6,7 +6,7 @@ use crate::{
     model::{
         answer::includes_computed_answer,
         id::{GrantId, RelationshipId},
-        limits::{LEASE_MAX, LEASE_MIN, READS_PER_HOUR, SELECTORS_MAX},
+        limits::{LEASE_MAX, READS_PER_HOUR, SELECTORS_MAX},
         path::{RecordPath, Selector},
         postal,
         refusal::Refusal,
@@ -57,22 +57,11 @@ pub fn create_grant(
         None => None,
     };
     let is_for_order = ask.as_ref().is_some_and(|ask| ask.is_for_order);
-    let terms = if is_for_order {
-        terms_for_order(tx, terms)?
-    } else {
-        terms
-    };
+    if is_for_order {
+        check_order_terms(tx, &terms)?;
+    }
     let platform = check_new_grant(tx, relationship, &terms, is_for_order)?;
-    let lease = match (terms.mode, terms.lease) {
-        (Mode::Follow, lease) => Some(lease.unwrap_or(platform.default_lease())),
-        (Mode::Once | Mode::Reference | Mode::Give, None) => None,
-        (mode, Some(_)) => {
-            return Err(Refusal::NoLease {
-                mode: mode.as_str().to_owned(),
-            }
-            .into());
-        }
-    };
+    let lease = terms.lease.or(platform.default_lease(terms.mode));
 
     let agreement = match terms.agreement {
         Some(hash) => hash,
@@ -158,22 +147,31 @@ pub fn create_grant(
     Ok(grant)
 }
 
-/// Makes these terms those of an order's loan (`docs/protocol/checkout.md`). It ends within the
-/// longest lease. Her home follows a move, under a lease as long as the loan, so that the shop can
-/// print the label while her phone stays closed. A saved address is lent once.
-///
-/// # Errors
-/// [`Refusal::CheckoutNeedsRecipient`] if a saved address has no name for the label.
-pub(crate) fn terms_for_order(tx: &Tx<'_>, terms: GrantTerms) -> StepResult<GrantTerms> {
+/// The mode in which an order's loan lends `address` unless she chooses one. Her home is lent as the
+/// shop has `asked`, and a saved address once.
+#[must_use]
+pub fn default_order_mode(asked: Mode, address: &RecordPath) -> Mode {
+    if *address == postal::home() {
+        asked
+    } else {
+        Mode::Once
+    }
+}
+
+/// Refuses terms that an order's loan can't have (`docs/protocol/checkout.md`). It gives the shop a
+/// copy, and ends within the longest lease. A saved address is lent once, with a name for the label.
+pub(crate) fn check_order_terms(tx: &Tx<'_>, terms: &GrantTerms) -> StepResult<()> {
+    let is_to_home = terms.address == postal::home();
+    if terms.mode != Mode::Once && !(terms.mode == Mode::Follow && is_to_home) {
+        return Err(Refusal::OrderMode {}.into());
+    }
     let latest = tx.wall().after(LEASE_MAX);
-    let end = terms.until.map_or(latest, |until| until.min(latest));
-    if terms.address == postal::home() {
-        return Ok(GrantTerms {
-            mode: Mode::Follow,
-            until: Some(end),
-            lease: Some(end.since(tx.wall()).max(LEASE_MIN)),
-            ..terms
-        });
+    if terms.until.is_none_or(|until| until > latest) {
+        let days = LEASE_MAX.as_secs() / 86_400;
+        return Err(Refusal::OrderTooLong { days }.into());
+    }
+    if is_to_home {
+        return Ok(());
     }
 
     let path = postal::source_for_order(&terms.address, &postal::home_name());
@@ -182,12 +180,7 @@ pub(crate) fn terms_for_order(tx: &Tx<'_>, terms: GrantTerms) -> StepResult<Gran
         let record = terms.address.to_string();
         return Err(Refusal::CheckoutNeedsRecipient { record }.into());
     }
-    Ok(GrantTerms {
-        mode: Mode::Once,
-        until: Some(end),
-        lease: None,
-        ..terms
-    })
+    Ok(())
 }
 
 /// Refuses a new grant if we may not lend to this peer, or not on these terms. Returns the platform
@@ -209,6 +202,10 @@ fn check_new_grant(
     }
 
     check_terms(&terms.selectors, terms.until, terms.lease, tx.wall())?;
+    if terms.lease.is_some() && !terms.mode.is_leased() {
+        let mode = terms.mode.as_str().to_owned();
+        return Err(Refusal::NoLease { mode }.into());
+    }
     crate::sharing::agent::check_terms(tx, relationship, terms)?;
     if terms.mode == Mode::Give && !subject::is_company(tx)? {
         return Err(Refusal::OnlyCompaniesGive {}.into());
@@ -223,7 +220,7 @@ fn check_new_grant(
     let name = Selector::Field(postal::home_name());
     let has_recipient = is_for_order && terms.address != postal::home();
     for selector in &terms.selectors {
-        // `terms_for_order` has checked the recipient, who takes the place of her name.
+        // `check_order_terms` has checked the recipient, who takes the place of her name.
         if has_recipient && *selector == name {
             continue;
         }
@@ -273,7 +270,6 @@ pub(crate) fn split_off_answers(
     let answers = GrantTerms {
         selectors: computed,
         mode: Mode::Once,
-        lease: None,
         ..terms.clone()
     };
 

@@ -1,10 +1,9 @@
 //! Which of her addresses a person lends under a grant (`docs/protocol/lending.md` §10.9).
 //!
 //! The holder always reads `contact/me`. Each grant fills those lines from one record, which is
-//! fixed when the grant is made: another address takes another grant. If the record is removed, the
-//! grant has no address for good. It gets neither her home, nor a new record of the same name.
-
-use std::collections::BTreeMap;
+//! fixed when the grant is made: another address takes another grant. If the record is removed, those
+//! lines are revoked, and the grant names a stand-in. So no later grant takes her home, or a new record
+//! of the same name, for the address that this peer had.
 
 use crate::{
     model::{
@@ -16,14 +15,10 @@ use crate::{
     },
     peer::{case::Case, subject},
     record,
-    sharing::{
-        gift,
-        grant::{FollowerRow, Grant},
-    },
+    sharing::{gift, grant::Grant},
     step::{
         command::Mode,
         store::StoreResult,
-        table::Key,
         tx::{StepResult, Tx},
     },
 };
@@ -148,46 +143,48 @@ pub(crate) fn needs_completion(tx: &Tx<'_>, grant: &Grant) -> StoreResult<bool> 
     Ok(!alike.iter().any(|other| is_whole(other) || is_older(other)))
 }
 
-/// Parts all grants, ended or not, from those of these saved addresses that have no line left. The
-/// removal of their lines must have been queued already.
-pub(crate) fn detach_removed(tx: &mut Tx<'_>, records: &[RecordPath]) -> StoreResult<()> {
-    let mut stand_ins = BTreeMap::new();
+/// Those of these saved addresses of a person that have no line left.
+pub(crate) fn find_removed(tx: &Tx<'_>, records: Vec<RecordPath>) -> StoreResult<Vec<RecordPath>> {
+    let mut removed = Vec::new();
     for record in records {
-        if !has_any_line(tx, record)? {
-            let number = u64::from_le_bytes(tx.random_bytes());
-            stand_ins.insert(record, postal::removed(number));
+        if !has_any_line(tx, &record)? && !subject::is_company(tx)? {
+            removed.push(record);
         }
     }
-    if stand_ins.is_empty() || subject::is_company(tx)? {
-        return Ok(());
-    }
-
-    for mut grant in Grant::load_all(tx)? {
-        let Some(stand_in) = stand_ins.get(&grant.address_record()).cloned() else {
-            continue;
-        };
-        let lines = grant.live_indexes().into_iter();
-        let lines = lines.filter(|index| postal::selects_home_line(grant.selector(*index)));
-        let before: Vec<_> = lines
-            .map(|index| (index, grant.followed_selector(index)))
-            .collect();
-
-        grant.address = Some(stand_in);
-        for (index, followed) in before {
-            move_follower(tx, &grant, index, &followed)?;
-        }
-        grant.save(tx);
-    }
-    Ok(())
+    Ok(removed)
 }
 
-/// Registers a grant's selector at `index` under what it follows now, if it followed `before`.
-fn move_follower(tx: &mut Tx<'_>, grant: &Grant, index: u16, before: &Selector) -> StoreResult<()> {
-    let former = Key::follower(tx.selector_tag(before), grant.id);
-    if let Some(row) = tx.get::<FollowerRow>(&former)? {
-        tx.delete(&former);
-        let followed = grant.followed_selector(index);
-        tx.put(&Key::follower(tx.selector_tag(&followed), grant.id), &row);
+/// The selectors of a grant of ours that end because their address is one of the `removed` records,
+/// or a stand-in. An order's loan ends whole.
+pub(crate) fn lost_indexes(grant: &Grant, removed: &[RecordPath]) -> Vec<u16> {
+    if !grant.is_ours() || !grant.is_revocable() {
+        return Vec::new();
+    }
+
+    let is_lost = |index: &u16| match grant.followed_selector(*index) {
+        Selector::Field(path) => {
+            Line::at(&path).is_some()
+                && (postal::is_removed(&path.record) || removed.contains(&path.record))
+        }
+        Selector::Column { .. } => false,
+    };
+    let mut indexes = grant.live_indexes();
+    if grant.parcel.is_none() || !indexes.iter().any(is_lost) {
+        indexes.retain(is_lost);
+    }
+    indexes
+}
+
+/// Gives all grants of these removed addresses, ended or not, a stand-in for theirs.
+pub(crate) fn detach_removed(tx: &mut Tx<'_>, removed: &[RecordPath]) -> StoreResult<()> {
+    for record in removed {
+        let stand_in = postal::removed(u64::from_le_bytes(tx.random_bytes()));
+        for mut grant in Grant::load_all(tx)? {
+            if grant.address.as_ref() == Some(record) {
+                grant.address = Some(stand_in.clone());
+                grant.save(tx);
+            }
+        }
     }
     Ok(())
 }

@@ -397,6 +397,17 @@ fn is_in_force(grant: &Grant, now: Timestamp, head: Option<KnownHead>) -> bool {
         .is_some_and(|index| find_denial(grant, *index, now, head).is_none())
 }
 
+/// Whether the values that we hold under this grant may be used now.
+pub(crate) fn may_read_now(
+    tx: &Tx<'_>,
+    relationship: &Relationship,
+    grant: &Grant,
+) -> StoreResult<bool> {
+    let head = log::load_peer(tx, relationship)?.head;
+    let now = relationship_now(tx.wall(), head, None);
+    Ok(is_listable(tx, relationship)? && is_readable(grant, now, head))
+}
+
 /// The ids of the records that can be read under one selector of a grant.
 fn record_ids(
     tx: &Tx<'_>,

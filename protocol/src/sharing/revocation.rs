@@ -77,7 +77,7 @@ pub(crate) fn stop_lending(
         grant: grant.id.to_string(),
         selectors: grant.selectors_at(indexes),
         address: grant.address.as_ref().map(ToString::to_string),
-        is_for_order: grant.parcel.is_some(),
+        order: grant.order_name(),
         at,
         delivered_through: grant.delivered_through,
     })

@@ -23,7 +23,7 @@ use crate::{
         revocation::revoke,
     },
     step::{
-        command::{Direction, Mode, NodeKind, RevokedGrant},
+        command::{Direction, NodeKind, RevokedGrant},
         store::{StoreFault, StoreResult},
         table::Key,
         tx::{StepResult, Tx},
@@ -106,11 +106,7 @@ pub(crate) fn resume(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<Vec<G
                 purpose: grant.purpose.clone(),
                 mode: grant.mode,
                 until: grant.not_after,
-                lease: if grant.mode == Mode::Follow {
-                    grant.lease()
-                } else {
-                    None
-                },
+                lease: grant.lease(),
                 ask: None,
                 agreement: Some(grant.agreement),
                 address: grant.address_record(),
@@ -166,7 +162,7 @@ pub(crate) fn revoke_for_good(
         grant: grant.id.to_string(),
         selectors,
         address: grant.address.as_ref().map(ToString::to_string),
-        is_for_order: grant.parcel.is_some(),
+        order: grant.order_name(),
         at,
         delivered_through,
     };

@@ -655,6 +655,8 @@ commands! {
         reason: Option<String>,
         /// What the lender gets in return.
         benefit: Option<String>,
+        /// The lease that we propose, in whole days.
+        lease: Option<Duration>,
     } -> String;
     /// Withdraws an open ask of ours.
     WithdrawAsk {
@@ -669,8 +671,10 @@ commands! {
         only: Vec<Selector>,
         /// When the grant ends. Defaults to the end in the ask.
         until: Option<Timestamp>,
-        /// Defaults to the mode of the ask.
+        /// Defaults to the mode of the ask, and to once for an order to a saved address.
         mode: Option<Mode>,
+        /// Defaults to the lease that the ask proposes, or else to the platform's.
+        lease: Option<Duration>,
         /// Defaults to the person's default terms.
         terms: Option<String>,
         /// The record whose address this grant lends, as in [`struct@CheckIn`].

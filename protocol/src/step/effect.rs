@@ -153,6 +153,12 @@ pub enum RelayAction {
     },
     /// Opens a mailbox unless it is open, and reads it until it is closed or the engine ends.
     Open(OwnMailbox),
+    /// Reads all open mailboxes to their end, and waits ten seconds for a silent relay.
+    /// [`crate::step::event::Event::CaughtUp`] follows.
+    CatchUp {
+        /// The id that the resulting event repeats.
+        outbound_id: OutboundId,
+    },
     /// Stops reading a mailbox, and closes it at its relay.
     Close(OwnMailbox),
     /// Keeps a peer's passes reserved at a mailbox that we have opened for it, and at our counters.
@@ -187,8 +193,20 @@ pub enum RelayAction {
         outbound_id: OutboundId,
         /// Our mailbox for openings at that relay.
         mailbox: OwnMailbox,
+        /// Our present counter there, whose secret can withdraw the card.
+        counter: Option<MailboxName>,
         /// The encoded [`crate::wire::card::FiledCard`].
         card: Vec<u8>,
+    },
+    /// Withdraws the cards that were filed under our counters with any other mailbox, once and
+    /// without a retry. [`crate::step::event::Event::PostStored`] follows, or else `Failed`.
+    WithdrawCards {
+        /// The id that the resulting event repeats.
+        outbound_id: OutboundId,
+        /// Our mailbox for openings at that relay.
+        mailbox: OwnMailbox,
+        /// The names of our codes.
+        codes: Vec<[u8; 16]>,
     },
     /// Deletes an opening that we have dealt with. A newer post in its slot stays.
     DeleteOpening {
@@ -210,8 +228,9 @@ impl RelayAction {
             | Self::Create(mailbox)
             | Self::Close(mailbox)
             | Self::PublishCard { mailbox, .. }
+            | Self::WithdrawCards { mailbox, .. }
             | Self::DeleteOpening { mailbox, .. } => vec![&mut mailbox.relay],
-            Self::Reserve { .. } => Vec::new(),
+            Self::Reserve { .. } | Self::CatchUp { .. } => Vec::new(),
             Self::Store { mailboxes, .. } => mailboxes.iter_mut().map(|to| &mut to.relay).collect(),
         }
     }

@@ -94,6 +94,11 @@ pub enum Event {
         /// The bytes of the post.
         post: Vec<u8>,
     },
+    /// All posts that [`crate::step::effect::RelayAction::CatchUp`] has found came before this.
+    CaughtUp {
+        /// The id of that request.
+        outbound_id: OutboundId,
+    },
     /// A relay says that our mailbox for openings is not there, so it has lost our cards too.
     CardsLost,
     /// A relay has opened our mailbox for this peer.

@@ -13,7 +13,7 @@
 //! differ only behind that byte form a group. The packs of a group cover all its tags without a
 //! gap: each one's key has its last tag, and its plaintext its first. So a pack that is lost beside
 //! another is noticed, and is not taken for rows that never were. The loss of a group's only pack
-//! is left to the store's checksum.
+//! is noticed by the list of groups.
 
 use std::{ops::Range, rc::Rc};
 
@@ -26,7 +26,7 @@ use crate::{
 };
 
 const VERSION: [u8; 2] = 1_u16.to_le_bytes();
-const TAG_BYTES: usize = 16;
+pub(super) const TAG_BYTES: usize = 16;
 /// The longest plaintext of a pack with several members. Padded and sealed, it is just below the 4
 /// KiB from which the store slices a row.
 const PACK_MAX_BYTES: usize = 3_964;

@@ -298,6 +298,13 @@ tables! {
     LoanChecks = 0xe8, Unpadded;
     /// The loans of a web shop's orders, by their parcel codes.
     Parcels = 0xec, Unpadded;
+    /// What each of a company's erasures took. It sorts first, so that a restore reads only the
+    /// beginning of the other backups.
+    Erasures = 0x1d, Unpadded;
+    /// The erased records and dropped customer numbers that imports leave out, by their tags.
+    ErasedTags = 0x1e, Unpadded;
+    /// The scans that wait at a company's counter (0), and the scan of each customer (1).
+    Queue = 0x1f, Unpadded;
 }
 
 impl Table {
@@ -699,6 +706,13 @@ keys! {
     /// What the customer did last. It sorts directly after their position in the feed.
     last_activity(person: RelationshipId) = FeedPositions[person.as_bytes(), &[0]];
     activity(number: u64) = Activity[&[0], &(u64::MAX - number).to_be_bytes()];
+    /// The newest scan sorts first.
+    scan(number: u64) = Queue[&[0], &(u64::MAX - number).to_be_bytes()];
+    scans() = Queue[&[0]];
+    scan_of(person: RelationshipId) = Queue[&[1], person.as_bytes()];
+    erasure(person: RelationshipId, id: [u8; 16]) = Erasures[person.as_bytes(), &id];
+    erasures_of(person: RelationshipId) = Erasures[person.as_bytes()];
+    erased_tag(tag: [u8; 16]) = ErasedTags[&tag];
     system(name: [u8; 16]) = Systems[&name];
     api_key(hash: [u8; 32]) = ApiKeys[&hash];
     call(id: [u8; 16]) = Calls[&id];

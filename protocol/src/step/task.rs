@@ -24,6 +24,8 @@ pub trait Task: Debug + Send + Sync + 'static {
     const MAY_USE_RESERVE: bool = false;
     /// Whether its answer waits for the peers that it wrote to.
     const AWAITS_DELIVERY: bool = true;
+    /// Whether it opens values that are lent to us. It then waits for our relays after a start.
+    const READS_LENT_VALUES: bool = false;
 
     /// Does the work.
     ///
@@ -49,6 +51,9 @@ pub trait AnyTask: Any + Send + Sync {
     /// See [`Task::AWAITS_DELIVERY`].
     fn awaits_delivery(&self) -> bool;
 
+    /// See [`Task::READS_LENT_VALUES`].
+    fn reads_lent_values(&self) -> bool;
+
     /// Writes it as [`Debug`] does.
     fn debug_task(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result;
 }
@@ -66,6 +71,10 @@ impl<T: Task> AnyTask for T {
     /// Whether the task's answer waits for the peers that it wrote entries for.
     fn awaits_delivery(&self) -> bool {
         T::AWAITS_DELIVERY
+    }
+
+    fn reads_lent_values(&self) -> bool {
+        T::READS_LENT_VALUES
     }
 
     fn debug_task(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

@@ -144,6 +144,12 @@ impl Mode {
         }
     }
 
+    /// Whether the holder gets a copy, which it may read only under a lease.
+    #[must_use]
+    pub const fn is_leased(self) -> bool {
+        matches!(self, Self::Follow | Self::Once)
+    }
+
     /// Whether later versions are delivered too.
     #[must_use]
     pub const fn delivers_updates(self) -> bool {

@@ -5,7 +5,7 @@
 //! part that must not be ignored takes an even one. The list runs to the end of the body, and an
 //! empty list takes no bytes.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, time::Duration};
 
 use allod_crypto::{Role, SigningIdentity, VerifyKey, sha256, xwing};
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
@@ -18,12 +18,13 @@ use crate::{
         id::{GrantId, LogId},
         limits::{
             CAPABILITY_KINDS_MAX, CLAUSES_MAX, DEVICE_GRANTS_MAX_BYTES, DOMAIN_MAX_BYTES,
-            EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, NAME_MAX_BYTES,
+            EXTRAS_MAX, FIELDS_PER_RECORD_MAX, LANGUAGES_MAX, LEASE_MAX, NAME_MAX_BYTES,
             ORDER_NUMBER_MAX_BYTES, PART_GROUND_MAX_BYTES, PART_KINDS_MAX, PARTS_MAX,
             PEER_MAILBOXES_MAX, RECIPIENT_SELECTORS_MAX, RECIPIENTS_MAX, RELAYS_MAX, SELECTORS_MAX,
             SHORT_NUMBERS, SHORT_TEXT_MAX_BYTES, SWEEPS_NAMED_MAX, SYSTEMS_MAX, TEXT_MAX_BYTES,
         },
         path::{FieldName, Kind},
+        refusal::Refusal,
         relay::MailboxAddress,
         time::Timestamp,
     },
@@ -106,6 +107,7 @@ extras! {
     47 => Admission, on [1];
     49 => ForOrder, on [7];
     51 => OrderNumber, on [5, 14];
+    55 => ProposedLease, on [5];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -234,6 +236,39 @@ pub struct ForOrder;
 impl WithinLimits for ForOrder {
     fn is_within_limits(&self) -> bool {
         true
+    }
+}
+
+/// The lease that an ask proposes, in days (`docs/protocol/core.md` §12).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ProposedLease(pub u16);
+
+impl ProposedLease {
+    const DAY: Duration = Duration::from_secs(86_400);
+
+    /// Converts a lease to its days.
+    ///
+    /// # Errors
+    /// Unless it is a whole number of days, and at most the longest lease.
+    pub fn from_duration(lease: Duration) -> Result<Self, Refusal> {
+        let days = u16::try_from(lease.as_secs() / Self::DAY.as_secs()).map(Self);
+        days.ok()
+            .filter(|days| days.is_within_limits() && days.duration() == lease)
+            .ok_or(Refusal::BadProposedLease {
+                days: LEASE_MAX.as_secs() / Self::DAY.as_secs(),
+            })
+    }
+
+    /// The lease itself.
+    #[must_use]
+    pub fn duration(self) -> Duration {
+        Self::DAY * u32::from(self.0)
+    }
+}
+
+impl WithinLimits for ProposedLease {
+    fn is_within_limits(&self) -> bool {
+        self.0 > 0 && self.duration() <= LEASE_MAX
     }
 }
 

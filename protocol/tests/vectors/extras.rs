@@ -20,7 +20,7 @@ use allod_protocol::{
     wire::{
         extras::{
             AddressNumber, Admission, CardProof, CompanyProof, CounterList, ForOrder, LiveKey,
-            LiveProof, OrderNumber, UndeliveredGrant, UndeliveredGrants,
+            LiveProof, OrderNumber, ProposedLease, UndeliveredGrant, UndeliveredGrants,
         },
         session::LogOffer,
     },
@@ -298,6 +298,9 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
             "malformed",
         ),
         on("Granted, follow", &named(&[]), "malformed"),
+        on("Asked", &ProposedLease(90), "read"),
+        on("Asked", &ProposedLease(91), "malformed"),
+        on("Asked", &ProposedLease(0), "malformed"),
         on("Used", &OrderNumber("WC-1042".into()), "read"),
         on("Used", &OrderNumber("say yes".into()), "malformed"),
         on("Used", &PassedTo("DPD".into()), "read"),

@@ -602,7 +602,7 @@ impl Actors<'_> {
                 .wall_clock(owner)
                 .after(self.pace * Duration::from_secs(self.rng.between(30, 20_000)))
         });
-        let lease = (mode == Mode::Follow && self.rng.below(2) == 0)
+        let lease = (mode.is_leased() && self.rng.below(2) == 0)
             .then(|| self.pace * Duration::from_secs(self.rng.between(120, 20_000)));
 
         self.say(|world| {
@@ -743,6 +743,7 @@ impl Actors<'_> {
                 optional: Vec::new(),
                 reason: None,
                 benefit: None,
+                lease: None,
             },
         );
     }
@@ -808,6 +809,7 @@ impl Actors<'_> {
             only: only.clone(),
             until,
             mode: None,
+            lease: None,
             terms: None,
             address: None,
         };
@@ -974,10 +976,10 @@ impl Actors<'_> {
             .iter()
             .all(|node| self.model.had_the_right_time(*node));
         let still = match facts.mode {
-            Mode::Follow if right_time => facts.lease_us.map(|lease| lease + SLACK_US),
-            Mode::Follow => None,
-            // A reader that is cut off can read until the grant's end.
-            Mode::Once => None,
+            Mode::Follow | Mode::Once => {
+                let lease_us = facts.lease_us.expect("every copy has a lease");
+                right_time.then_some(lease_us + SLACK_US)
+            }
             Mode::Reference => Some(LIVE_READ_US),
             Mode::Give => panic!("{name} reads the gift {path} as a loan"),
         };

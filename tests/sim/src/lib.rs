@@ -31,6 +31,7 @@
 //! assert_eq!(world.refused(shop, alice, "contact/me/city"), Code::Revoked);
 //! ```
 
+pub mod absence;
 pub mod action;
 pub mod attacker;
 mod claims;
@@ -53,6 +54,7 @@ mod relocation;
 pub mod rng;
 pub mod scanning;
 pub mod scenario;
+pub mod signed_heads;
 pub mod simulation;
 pub mod subjects;
 pub mod theft;

@@ -76,14 +76,19 @@ pub struct Posted {
 #[derive(Clone, Debug, Default)]
 pub struct SimRelays {
     pub fault_rates: RelayFaults,
+    /// How much longer than the line they take to hand out a post.
+    pub answer_delay_us: u64,
     /// The relays that do not answer.
     pub down: BTreeSet<RelayUrl>,
     /// The open mailboxes. Each holds the newest post of each slot, as an index into `posted`.
     pub mailboxes: BTreeMap<MailboxLocation, BTreeMap<[u8; 16], usize>>,
     /// The passes that were last reserved at each mailbox. These relays have no limits to lift.
     pub passes: BTreeMap<MailboxLocation, Vec<PassId>>,
-    /// Every card that was ever filed at each relay and address, oldest first.
+    /// Every card that was filed at each relay and address, oldest first, until its counter
+    /// withdraws it.
     pub cards: BTreeMap<(RelayUrl, CardAddress), Vec<FiledCard>>,
+    /// The mailbox with which each counter has last filed a card at each address, for its shard.
+    pub card_filers: BTreeMap<(MailboxLocation, CardAddress, u8), MailboxName>,
     /// Who reads each mailbox, or did so last.
     pub readers: BTreeMap<MailboxLocation, (Process, MailboxAudience)>,
     /// The mailbox that each link came through.

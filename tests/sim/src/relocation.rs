@@ -2,7 +2,7 @@
 
 use allod_protocol::{
     operations::relocation::{self, Departure, MoveCode, Relocate, Way},
-    step::tx::Tx,
+    step::{command, tx::Tx},
 };
 
 use crate::{disk::SimDisk, network::NodeId, relay::url, world::World};
@@ -25,6 +25,27 @@ impl World {
         self.start(id);
         self.run_ok(id, Relocate::Offer);
         self.nodes[id.0].disk.clone()
+    }
+
+    /// Ends a node's retirement by this command, and restarts its engine.
+    pub fn cancel_move(&mut self, id: NodeId, cancellation: Relocate) {
+        self.run_ok(id, cancellation);
+        self.stop(id);
+        self.start(id);
+    }
+
+    /// Whether a node has cancelled a move by force, and its only peer has not answered since.
+    ///
+    /// # Panics
+    /// If the disk can't be read, or the node has no peer.
+    pub fn is_unheard_since_forced_cancel(&mut self, id: NodeId) -> bool {
+        let peer = self.run_ok(id, command::Peers {})[0].id;
+        let node = &mut self.nodes[id.0];
+        let vault = node.vault();
+        let now = node.now(self.now_us);
+
+        let tx = Tx::new(&node.disk, &vault, &mut node.rng, now);
+        relocation::is_unheard_since_forced_cancel(&tx, peer).expect("the disk can be read")
     }
 
     /// Whether a node's disk holds a retired home.

@@ -559,6 +559,7 @@ impl World {
             optional,
             reason: Some("to deliver order 7".to_owned()),
             benefit: None,
+            lease: None,
         };
         self.run_ok(company, command)
     }
@@ -576,6 +577,7 @@ impl World {
                 only,
                 until: None,
                 mode: None,
+                lease: None,
                 terms: None,
                 address: None,
             },

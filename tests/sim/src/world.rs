@@ -44,6 +44,7 @@ use crate::{
     node::{Reach, SimNode},
     relay::{MailboxLocation, SimRelays},
     rng::TestRng,
+    signed_heads::SignedHeads,
     trace::Trace,
 };
 
@@ -169,6 +170,8 @@ pub struct World {
     /// What was committed about heads and cells, if anybody watches, with the time of the commit or
     /// of its post.
     pub seen: Option<Vec<(u64, NodeId, ObservedChange)>>,
+    /// What the heads that were signed allow, if anybody watches.
+    pub signed_heads: Option<SignedHeads>,
     /// All hints that were gossiped: by whom.
     pub published: Vec<(NodeId, Vec<u8>)>,
     /// All that was announced on the local network.
@@ -212,6 +215,7 @@ impl World {
             faults: BTreeMap::new(),
             wiretap: None,
             seen: None,
+            signed_heads: None,
             published: Vec::new(),
             announcements: Vec::new(),
             steps: 0,

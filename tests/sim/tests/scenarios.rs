@@ -19,6 +19,7 @@ mod scenarios {
     mod dialling;
     mod downloads;
     mod duplicate_homes;
+    mod erasures;
     mod events;
     mod feed;
     mod gift_acceptance;
@@ -27,6 +28,7 @@ mod scenarios {
     mod grants;
     mod imports;
     mod invitations;
+    mod leases;
     mod local_discovery;
     mod lost_customer;
     mod malicious_peers;

@@ -90,6 +90,7 @@ pub fn crowd(home: &Path, engine: EngineName, companies: usize, records: usize) 
                 optional: Vec::new(),
                 reason,
                 benefit: None,
+                lease: None,
             },
         )
         .expect("it is asked");

@@ -925,7 +925,8 @@ fn daily_backups_open_and_hold_a_removed_value_no_longer_than_was_said() {
     let said = ana.run("data remove contact/me/city")["backup_until"].clone();
     assert!(to_second(&said) >= to_second(&newest_until));
     later(&mut ana, "+50h", &|shown| {
-        files(shown).len() == 2 && !files(shown).contains(&first_file)
+        // The day before keeps its first backup, and the one after the removal.
+        files(shown).len() == 3 && !files(shown).contains(&first_file)
     });
     fs::rename(&folder, world.directory().join("unplugged")).unwrap();
     later(&mut ana, "+75h", &|shown| shown["problem"] == "missing");
@@ -982,6 +983,38 @@ fn a_backup_follows_each_import_pairing_and_loan_and_its_restore_says_what_is_pa
     backed_up("Your loans are paused");
     ana.run(&format!("revoke {loan} --yes"));
     backed_up("no loans to resume");
+}
+
+#[test]
+fn a_backup_that_was_emptied_is_made_again() {
+    let world = World::new(Engine::Sled);
+    let mut ana = world.person("ana");
+    ana.run("set contact/me/city=Paris");
+    let folder = schedule_backups(&world, &ana);
+    let listed = |ana: &Node| ana.run("backup list")["files"].clone();
+    let file = listed(&ana)[0]["file"].as_str().unwrap().to_owned();
+
+    ana.stop();
+    fs::write(&file, "").unwrap();
+    ana.start();
+    assert!(!listed(&ana).to_string().contains(&file));
+    until("there is a new one", 90, || listed(&ana)[0].is_object());
+    await_backup(&world, &folder, &ana.phrase, ": 1 record");
+}
+
+#[test]
+fn init_and_doctor_name_a_data_folder_that_dropbox_copies() {
+    let world = World::new(Engine::Sled);
+    let mut ana = world.uninitialised_node("ana");
+    let synced = world.directory().join("synced");
+    fs::create_dir(&synced).unwrap();
+    fs::write(synced.join(".dropbox"), "").unwrap();
+    ana.home = synced.join("allod");
+
+    for line in ["init --name Ana --no-passphrase", "doctor"] {
+        let said = ana.run_text(line).stdout_text();
+        assert!(said.contains("Dropbox seems to copy"), "{said}");
+    }
 }
 
 #[test]

@@ -143,3 +143,23 @@ fn an_answer_in_an_ask_gets_its_own_loan_and_income_needs_its_own_yes() {
     ana.run(&format!("revoke shop {ADULT} --yes"));
     shop.wait_for_refusal(ADULT, "Ana", "revoked");
 }
+
+#[test]
+fn a_corrected_birthday_corrects_its_answers() {
+    const BAND: &str = "answer/age/band";
+    let world = World::new(Engine::Sled);
+    let ana = household(&world);
+    let [volt, watt] = ["volt", "watt"].map(|name| shop_of(&world, &ana, name));
+    ana.run("set contact/me/birthday=2024-03-17");
+    ana.run(&format!("lend volt {ADULT} {BAND} --purpose care --yes"));
+    assert_eq!(held(&volt, ADULT), false);
+
+    ana.run("set contact/me/birthday=1984-03-17");
+    ana.run(&format!("lend watt {ADULT} {BAND} --purpose care --yes"));
+    assert_eq!(held(&watt, ADULT), true);
+    assert_eq!(held(&watt, BAND), 35);
+
+    ana.run("data remove contact/me/birthday --yes");
+    let refused = ana.expect_refusal(&format!("lend volt {ADULT} --purpose care --yes"));
+    assert_eq!(refused.attempt, "allod set contact/me/birthday");
+}

@@ -220,3 +220,23 @@ fn who_came_by_the_counter_code_is_linked_only_after_her_screen_was_compared() {
     assert_eq!(shop.run("peer show 10042")["id"], peer["id"]);
     assert!(shop.run("peer customer 10042 --remove")["customer"].is_null());
 }
+
+#[test]
+fn a_shop_lends_nothing_to_a_name_that_a_customer_chose() {
+    let world = World::new(Engine::Sled);
+    let shop = world.company("shop");
+    let eve = world.person("Ana");
+    invites(&shop, &eve, "--account 10042");
+    shop.run("set invoice/8/total=17.50");
+
+    let lend = |name: &str| format!("lend {name} invoice/8/total --purpose care --yes");
+    for line in [lend("Ana"), lend("Ana") + " --mode give"] {
+        let refused = shop.expect_refusal(&line);
+        assert!(refused.message.contains("10042"), "{}", refused.message);
+    }
+    assert!(shop.items("loans").is_empty());
+
+    shop.run(&lend("10042"));
+    shop.run("peer rename Ana Ana");
+    shop.run(&lend("Ana"));
+}

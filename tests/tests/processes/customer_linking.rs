@@ -262,7 +262,9 @@ fn a_shops_own_detail_is_typed_for_it_alone() {
     );
     assert!(
         alice
-            .expect_refusal(&format!("request answer {second} --yes"))
+            .expect_refusal(&format!(
+                "request answer {second} --only 'only_for/*/door_code' --yes"
+            ))
             .message
             .contains("only_for/c-")
     );

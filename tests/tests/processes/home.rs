@@ -295,11 +295,11 @@ fn a_home_of_a_newer_version_is_refused_untouched() {
     alice.stop();
     let settings = alice.home.join("config.toml");
     let text = fs::read_to_string(&settings).unwrap();
-    assert!(text.contains("format = 8"), "{text}");
+    assert!(text.contains("format = 9"), "{text}");
 
     fs::write(
         &settings,
-        text.replace("format = 8", "format = 999\nnews = \"of tomorrow\""),
+        text.replace("format = 9", "format = 999\nnews = \"of tomorrow\""),
     )
     .unwrap();
     let before = content(&alice.home);

@@ -186,6 +186,38 @@ fn a_customer_only_asks_and_her_question_is_everybodys() {
 }
 
 #[test]
+fn a_node_behind_the_systems_socks_proxy_answers_no_question() {
+    let network = Network::new(3);
+    let world = World::new(Engine::Sled);
+    let mut hidden = company(&world, &network, 0);
+    hidden
+        .environment
+        .push(("ALL_PROXY".into(), "socks5h://127.0.0.1:9".into()));
+    let hidden = hidden.started();
+    let mut open = world.home("open", "company");
+    open.inside = network.command_prefix(1);
+    open.listen = both("/ip4/0.0.0.0", 4001);
+    let open = open.started();
+    for shop in [&hidden, &open] {
+        print_code(shop);
+    }
+
+    // Both hear the same questions, so the answers of one measure the silence of the other.
+    let mut stranger = start_stranger(&network, 2, EAVESDROPPING);
+    let mut answers = 0;
+    until("the other shop has answered thrice", 90, || {
+        while let Some(line) = stranger.try_next_line() {
+            assert!(
+                !line.starts_with(&format!("{} ", network.address(0))),
+                "{line}"
+            );
+            answers += usize::from(line.starts_with(&format!("{} ", network.address(1))));
+        }
+        answers >= 3
+    });
+}
+
+#[test]
 fn a_person_is_found_by_her_friend_and_nothing_links_her_two_days() {
     let network = Network::new(4);
     let world = World::new(Engine::Sled);
@@ -343,7 +375,7 @@ fn a_printed_code_finds_its_shop_in_a_network_with_public_addresses() {
 }
 
 #[test]
-fn a_waiting_revocation_sends_nothing_through_a_cafes_router_but_passes_the_companys_new_one() {
+fn only_a_revocation_goes_through_a_cafes_router_to_where_they_paired() {
     let network = Network::new(3);
     let router = 1;
     let server = network.address(2);
@@ -378,7 +410,6 @@ fn a_waiting_revocation_sends_nothing_through_a_cafes_router_but_passes_the_comp
     let names = pair(&shop, &alice);
     lend(&alice, &shop, &names);
     shop.stop();
-    alice.run("revoke shop --yes");
     alice.stop();
 
     join(60, 2);
@@ -397,9 +428,7 @@ fn a_waiting_revocation_sends_nothing_through_a_cafes_router_but_passes_the_comp
     network.run_on(0, "nft list table ip seen | grep 'packets 0 '");
     assert_eq!(shop.read_lent(CITY, &names.scanner).unwrap(), "Paris");
 
-    alice.stop();
-    join(50, 3);
-    alice.start();
+    alice.run("take-back shop --yes");
     shop.wait_for_refusal(CITY, &names.scanner, "revoked");
 }
 
@@ -411,8 +440,8 @@ fn join_router(network: &Network, host: usize, number: u8) {
     network.run_on(host, &line);
 }
 
-/// Alice on host 0 lends to `peer` on host 1. Her revocation then waits in a café with the same
-/// subnet, and later arrives where the peer announces itself behind a new router.
+/// Alice on host 0 lends to `peer` on host 1. She dials nothing of it in a café with the same subnet,
+/// and her revocation arrives behind a new router.
 fn a_cafe_learns_no_address_of(network: &Network, world: &World, mut peer: Node) {
     join_router(network, 0, 1);
     let mut alice = person(world, network, 0).started();
@@ -425,7 +454,6 @@ fn a_cafe_learns_no_address_of(network: &Network, world: &World, mut peer: Node)
     ));
     peer.wait_for_value(CITY, &names.scanner, "Paris");
     peer.stop();
-    alice.run(&format!("revoke {} --yes", names.inviter));
     alice.stop();
 
     join_router(network, 0, 2);
@@ -444,6 +472,7 @@ fn a_cafe_learns_no_address_of(network: &Network, world: &World, mut peer: Node)
     let unused_counters = "nft list table ip seen | grep -c 'packets 0 '";
     network.run_on(0, &format!("test $({unused_counters}) = 2"));
 
+    alice.run(&format!("take-back {} --yes", names.inviter));
     alice.stop();
     join_router(network, 0, 3);
     peer.start();

@@ -233,7 +233,8 @@ fn an_older_device_neither_overwrites_nor_deletes_a_newer_backup_until_she_choos
 }
 
 #[test]
-fn a_shops_gifts_neither_crowd_out_nor_delete_her_backup_and_her_own_data_can() {
+fn a_shops_gifts_neither_crowd_out_nor_delete_her_backup_and_it_stays_once_her_own_data_is_too_large()
+ {
     let world = World::new(Engine::Sled);
     let url = local_url();
     let _relay = serve(&world, "relay", &url);
@@ -272,19 +273,18 @@ fn a_shops_gifts_neither_crowd_out_nor_delete_her_backup_and_her_own_data_can() 
         ana.run("backup list")["relay"]["last"].is_string()
     });
 
+    let last = ana.run("backup list")["relay"]["last"].clone();
+    ana.run("data remove note/0/text --yes");
+    // Choosing the relay again waits for the renewal that her removal has caused.
+    ana.expect_refusal(&format!("backup schedule --relay {url} --yes"));
+    until("the backup is still there", 90, || {
+        ana.run("backup list")["relay"]["last"] == last
+    });
+    let today = ana.run_text("today").stdout_text();
+    assert!(today.contains("stays there"), "{today}");
+    assert!(read(&mut enter(&ana), "/").contains("The backup there is from"));
     let again = world.uninitialised_node("again");
     restore(&again, &url, &ana.phrase).expect_success();
-    ana.run("data remove note/0/text --yes");
-    until("her removal deletes it", 90, || {
-        ana.run("backup list")["relay"]["last"].is_null()
-    });
-    assert_eq!(
-        restore(&world.uninitialised_node("late"), &url, &ana.phrase)
-            .json()
-            .unwrap_err()
-            .code,
-        "not_found"
-    );
 
     ana.kill();
     let again = again.started();
@@ -326,4 +326,31 @@ fn small_gifts_do_not_make_her_node_read_large_ones_again_and_again() {
 
     ana.run(&format!("set {CITY}=Lyon"));
     awaits_state(&ana, "current");
+}
+
+#[test]
+fn a_large_photo_is_left_out_and_named_and_its_bill_is_restored() {
+    let world = World::new(Engine::Sled);
+    let url = local_url();
+    let _relay = serve(&world, "relay", &url);
+    let ana = world.person("ana");
+    ana.run(&format!("set {CITY}=Lyon contact/me/phone=0639981234"));
+    ana.run(&format!("backup schedule --relay {url} --yes"));
+
+    let photo = world.directory().join("plumber.jpg");
+    let mut bytes = b"\xFF\xD8\xFF\xE0".to_vec();
+    bytes.resize(4_500_000, 0);
+    fs::write(&photo, bytes).unwrap();
+    ana.run(&format!(
+        "bill add {} --company Plumber --amount 80",
+        photo.display()
+    ));
+    ana.run("data remove contact/me/phone --yes");
+    awaits_state(&ana, "current");
+    let said = ana.run_text("backup list").stdout_text();
+    assert!(said.contains("original files: plumber.jpg"), "{said}");
+
+    let again = restored(&world, "again", &url, &ana.phrase);
+    assert_eq!(again.get(CITY), "Lyon");
+    assert_eq!(again.run("status")["records"], ana.run("status")["records"]);
 }

@@ -3,9 +3,11 @@
 
 use std::{fs, process::Command};
 
-use allod_harness::{Engine, World, until};
+use allod_harness::{Engine, World, control::request, until};
+use serde_json::{Value, json};
 
 use crate::{
+    backup::restored,
     counter_codes::relay_of,
     insights::{enter, read},
     revocation_delivery::lent,
@@ -202,4 +204,36 @@ fn an_older_copy_is_not_called_damaged_and_stops_offering_what_is_done() {
         shown.contains("you took everything back") && !shown.contains("Take back everything"),
         "{shown}"
     );
+}
+
+#[test]
+fn the_sign_of_a_restored_shop_is_refused_at_its_relay_and_the_reprinted_one_works() {
+    let world = World::new(Engine::Sled);
+    let mut shop = world.company("shop");
+    let (_relay, url) = relay_of(&world, &shop);
+    let ana = world.person("ana");
+    ana.run(&format!("relay add {url} --yes"));
+    let preview = |code: &Value| {
+        let body = json!({ "text": code["code"] }).to_string();
+        request(&ana, "POST", "/v1/previews", &body).json()
+    };
+    let printed = shop.run("code add --ask contact/me/city --purpose delivery");
+    let backup = world.directory().join("shop.backup");
+    shop.run(&format!("backup create {}", backup.display()));
+    shop.stop();
+    assert_eq!(preview(&printed)["name"], "shop");
+
+    fs::remove_dir_all(&shop.home).unwrap();
+    restored(&shop, &backup, &shop.phrase, Engine::Sled)
+        .json()
+        .unwrap();
+    shop.start();
+    until("the relay has withdrawn the card", 60, || {
+        shop.run("admin review")["relays_with_old_codes"].is_null()
+    });
+    assert_eq!(preview(&printed)["error"]["id"], "code-unknown-there");
+
+    shop.run("admin review --approve all");
+    let reprinted = shop.items("code list").remove(0);
+    assert_eq!(preview(&reprinted)["name"], "shop");
 }

@@ -3,9 +3,12 @@
 use std::{
     fs,
     io::{self, BufRead, BufReader, Read, Write},
-    net::{TcpListener, TcpStream},
+    net::{Shutdown, TcpListener, TcpStream},
     process::Stdio,
-    sync::{Arc, Mutex},
+    sync::{
+        Arc, Mutex,
+        atomic::{AtomicBool, Ordering},
+    },
     thread,
     time::Duration,
 };
@@ -153,6 +156,40 @@ fn pass_on(mut caller: TcpStream, relay: &str, line: &Mutex<Line>) -> io::Result
     line.held.push(caller);
     line.next_cut = None;
     Ok(())
+}
+
+/// Starts a SOCKS proxy that leads only to this relay, and only while `is_open`. Returns its URL.
+fn start_socks_proxy(relay: &Relay, is_open: &Arc<AtomicBool>) -> String {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let url = format!("socks5://{}", listener.local_addr().unwrap());
+    let (address, is_open) = (relay.address.clone(), Arc::clone(is_open));
+    thread::spawn(move || {
+        for caller in listener.incoming().flatten() {
+            if is_open.load(Ordering::SeqCst) {
+                let address = address.clone();
+                thread::spawn(move || tunnel(caller, &address));
+            }
+        }
+    });
+    url
+}
+
+/// Accepts a SOCKS 5 request without a login, and connects it to the relay.
+fn tunnel(mut caller: TcpStream, relay: &str) -> io::Result<()> {
+    // The caller waits for the answer to its greeting, and then to its request.
+    let mut message = [0; 512];
+    for answer in [[5, 0].as_slice(), &[5, 0, 0, 1, 0, 0, 0, 0, 0, 0]] {
+        if caller.read(&mut message)? == 0 {
+            return Ok(());
+        }
+        caller.write_all(answer)?;
+    }
+
+    let mut server = TcpStream::connect(relay)?;
+    let (mut from, mut to) = (server.try_clone()?, caller.try_clone()?);
+    thread::spawn(move || io::copy(&mut from, &mut to).and_then(|_| to.shutdown(Shutdown::Both)));
+    io::copy(&mut caller, &mut server)?;
+    server.shutdown(Shutdown::Both)
 }
 
 /// Ana, who lends her city and her phone number to the shop, and a relay that only her move uses.
@@ -539,73 +576,115 @@ fn force_does_not_start_a_home_whose_move_was_cancelled() {
 }
 
 #[test]
-fn a_revocation_during_the_move_reaches_the_shop_and_the_new_device() {
-    let mut scenario = Scenario::new();
+fn taking_back_cancels_the_move_and_a_mistyped_name_does_not() {
+    let scenario = Scenario::new();
     let new = scenario.world.uninitialised_node("new");
     let code = scenario.move_out();
     scenario
         .relay
         .kill_at(Cut::Request, &new, "device move in --no-passphrase", &code);
 
-    assert_eq!(
-        scenario.ana.run(&format!("revoke shop {PHONE} --yes"))["moving"],
-        true
-    );
-    scenario.shop.wait_for_refusal(PHONE, "ana", "revoked");
-    // The staged copy must not take the slot before the newer one is there.
-    until("the copy is sealed again", 90, || {
-        scenario
-            .relay
-            .call("GET", &code, "/version", b"")
-            .contains(&format!("{:032x}", 2))
-    });
+    for mistake in ["take-back shpo --yes", "take-back shop contact/me/email"] {
+        scenario.ana.expect_refusal(mistake);
+    }
+    assert_eq!(scenario.ana.run("device move")["state"], "waiting");
+    let sheet = read(&mut enter(&scenario.ana), "/take-back?from=shop");
+    assert!(sheet.contains("This cancels your move"), "{sheet}");
 
-    assert!(
-        new.expect_refusal("run")
-            .message
-            .contains("took something back")
-    );
-    move_in(&new, &code).unwrap();
-    let new = new.started();
-    let states = Vec::from_iter(
-        new.items("loans --given")
-            .iter()
-            .map(|it| it["state"].clone()),
-    );
-    assert!(states.contains(&json!("revoked")), "{states:?}");
-    scenario.assert_runs(&new, "Lyon");
-    await_erased(&mut scenario.ana);
+    let said = scenario.ana.run_text(&format!("take-back shop {PHONE}"));
+    assert!(said.stdout_text().contains("cancelled your move"));
+    scenario.shop.wait_for_refusal(PHONE, "ana", "revoked");
+    assert_eq!(move_in(&new, &code).unwrap_err().code, "declined");
+    scenario.assert_runs(&scenario.ana, "Lyon");
+
+    let code = scenario.move_out();
+    let forgotten = scenario.ana.run("peer forget shop --yes");
+    assert_eq!(forgotten["move_cancelled"], true);
+    assert_eq!(move_in(&new, &code).unwrap_err().code, "declined");
 }
 
 #[test]
-fn a_revocation_that_comes_too_late_keeps_the_old_device_until_she_has_read_that() {
+fn a_device_that_cannot_cancel_its_move_takes_nothing_back_and_names_the_new_one() {
     let mut scenario = Scenario::new();
     let new = scenario.world.uninitialised_node("new");
     let code = scenario.move_out();
     scenario.relay.line.lock().unwrap().refuses_writes = true;
-    scenario.ana.run(&format!("revoke shop {PHONE} --yes"));
-    scenario.shop.wait_for_refusal(PHONE, "ana", "revoked");
-    scenario.ana.kill();
+
+    let one_detail = format!("take-back shop {PHONE}");
+    for command in [
+        &one_detail,
+        "take-back shop --yes",
+        "peer forget shop --yes",
+    ] {
+        let said = scenario.ana.run_text(command).stderr;
+        assert!(said.contains("on your new device"), "{said}");
+        assert!(!said.contains("--force"), "{said}");
+    }
+    scenario.assert_retired();
+    scenario.shop.wait_for_value(PHONE, "ana", "0639981234");
+
     scenario.relay.line.lock().unwrap().refuses_writes = false;
-
     move_in(&new, &code).unwrap();
-    scenario.ana.start();
-    await_state(&scenario.ana, "arrived");
-    assert!(
-        scenario
-            .ana
-            .run_text("device move")
-            .stdout_text()
-            .contains("took back from shop")
-    );
-    assert!(read(&mut enter(&scenario.ana), "/settings/move").contains("Take it back there too"));
-
-    // The new home lacks the revocation, and still lends nothing again.
-    let new = new.started();
-    scenario.assert_runs(&new, "Lyon");
-    scenario.shop.wait_for_refusal(PHONE, "ana", "revoked");
-    scenario.ana.run("device move erase --yes");
+    assert!(scenario.ana.try_run(&one_detail).is_err());
     await_erased(&mut scenario.ana);
+
+    let new = new.started();
+    new.run(&one_detail);
+    scenario.shop.wait_for_refusal(PHONE, "ana", "revoked");
+    scenario.assert_runs(&new, "Lyon");
+}
+
+#[test]
+fn the_new_device_contacts_the_relay_only_through_its_proxy() {
+    let world = World::new(Engine::Sled);
+    let relay = Relay::start(&world);
+    let is_open = Arc::new(AtomicBool::new(true));
+    let proxy = start_socks_proxy(&relay, &is_open);
+    let ana = world.person("ana");
+    ana.run(&format!("relay add {} --proxy {proxy} --yes", relay.url));
+
+    let code = code_of(&ana.run("device move out --yes"));
+    let warning = format!("through your proxy {proxy}");
+    assert!(ana.run_text("device move").stdout_text().contains(&warning));
+
+    let new = world.uninitialised_node("new");
+    let with_login = code.replace("socks5://", "socks5://USER:PASSWORD@");
+    let refused = move_in(&new, &with_login).unwrap_err();
+    assert!(refused.message.contains("in place of"), "{refused:?}");
+    is_open.store(false, Ordering::SeqCst);
+    assert_eq!(move_in(&new, &code).unwrap_err().code, "unreachable");
+
+    is_open.store(true, Ordering::SeqCst);
+    move_in(&new, &code).unwrap();
+}
+
+#[test]
+fn a_move_keeps_the_stores_engine_and_the_daily_backups() {
+    let world = World::new(Engine::Redb);
+    let relay = Relay::start(&world);
+    let out = format!("device move out --relay {} --yes", relay.url);
+    let folder = world.directory().join("copies");
+    fs::create_dir(&folder).unwrap();
+    let mut ana = world.person("ana");
+    ana.run(&format!("backup schedule {}", folder.display()));
+    let newest_backup = |node: &Node| node.run("backup list")["last"].clone();
+    let before = newest_backup(&ana);
+
+    let new = world.uninitialised_node("new");
+    move_in(&new, &code_of(&ana.run(&out))).unwrap();
+    await_erased(&mut ana);
+    assert!(new.home.join("store/store.redb").exists());
+    let new = new.started();
+    new.run(&format!("set {CITY}=Lyon"));
+    until("a backup follows", 90, || newest_backup(&new) != before);
+
+    // The next computer lacks that folder.
+    let code = code_of(&new.run(&out));
+    fs::remove_dir_all(&folder).unwrap();
+    let third = world.uninitialised_node("third");
+    move_in(&third, &code).unwrap();
+    let today = third.started().run_text("today").stdout_text();
+    assert!(today.contains("copies"), "{today}");
 }
 
 #[test]

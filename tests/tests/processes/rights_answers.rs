@@ -32,8 +32,8 @@ pub fn three(world: &World) -> [Node; 3] {
     ];
     pair(&alice, &shop);
     pair(&alice, &rival);
-    alice.run("set contact/me/city=Lyon order/mine/item=private");
-    shop.run("set order/7/item=lamp order/7/iban=FR76 contact/17/city=Paris --about alice");
+    alice.run("set contact/me/city=Lyon order/mine/title=private");
+    shop.run("set order/7/title=lamp order/7/iban=FR76 contact/17/city=Paris --about alice");
     shop.run("set order/7/risk=high --concluded '<b>two late payments'");
     [alice, shop, rival]
 }
@@ -134,9 +134,9 @@ fn a_company_answers_on_its_page_and_the_person_goes_on_from_there() {
     assert!(hers.get("/").contains(&path));
     let form = hers.get(&format!("{path}/lend"));
     assert!(
-        form.contains("\"order/*/item\" checked") && !form.contains("\"order/*/iban\" checked")
+        form.contains("\"order/*/title\" checked") && !form.contains("\"order/*/iban\" checked")
     );
-    let loan = "peer=rival&what=order/*/item&what=order/*/risk&purpose=VendorSelectionAssessment&day=2999-01-01";
+    let loan = "peer=rival&what=order/*/title&what=order/*/risk&purpose=VendorSelectionAssessment&day=2999-01-01";
     assert_eq!(status(&hers.post(&format!("{path}/lend"), loan)), 303);
     has_only_the_lamp(&rival);
 
@@ -169,7 +169,7 @@ fn a_companys_page_speaks_of_a_customer_as_a_person_and_of_a_gift_as_hers() {
     // A loan that follows her changes has no row beside her label.
     alice.run("lend shop contact/me/city --purpose delivery --mode once --yes");
     shop.wait_for_value("contact/me/city", "alice", "Lyon");
-    shop.run("lend alice order/7/item --purpose care --mode give --yes");
+    shop.run("lend alice order/7/title --purpose care --mode give --yes");
     let its = Tab::of(&shop);
     let customer = its.get("/customers/alice");
     let stopping = its.get("/take-back?from=alice");

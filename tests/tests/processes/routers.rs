@@ -105,6 +105,11 @@ fn a_socks_proxy_outlasts_commands_and_restarts_until_she_replaces_or_removes_it
 }
 
 #[test]
+fn a_new_socks_proxy_ends_direct_connections_and_doctor_notices_a_dead_one() {
+    holds_in("paths.py", "socks_ends_direct");
+}
+
+#[test]
 fn a_pairing_without_an_open_path_names_the_true_cause() {
     holds_in("paths.py", "true_causes");
 }

@@ -1,11 +1,14 @@
 //! Routes under `/v1/asks`, which make, list, answer, decline and withdraw asks.
 
+use std::time::Duration;
+
 use allod_api::{
     AnswerAsk, AskDetailJson, AskFlagJson, AskJson, AskedJson, DeclineAsk, DomainJson, GrantedJson,
     Items, ListAsks, PlannedAskJson, SendAsk, ShowAsk, WithdrawAsk, convert_all, to_texts,
 };
 use allod_core::failure::NodeRefusal;
 use allod_protocol::{
+    sharing::lending::default_order_mode,
     exchanges::rules::GetFlags,
     model::{
         lookup::PeerLookup,
@@ -13,7 +16,7 @@ use allod_protocol::{
         postal,
     },
     operations::view,
-    sharing::terms::choice::PlannedGrant,
+    sharing::{ask::ListAnswerable, terms::choice::PlannedGrant},
     step::command::{
         self, AskDirection, AskState, AskView, FieldView, Lending, OnMissingField, PairingAsk,
     },
@@ -21,7 +24,9 @@ use allod_protocol::{
 
 use crate::{
     addresses,
-    ask_answers::{asked_selectors, chosen_selectors, lapse_time, missing_selectors},
+    ask_answers::{answer_lease, 
+        asked_selectors, chosen_selectors, lapse_time, missing_selectors, required_selectors,
+    },
     namesakes,
     pairing::routes::parse_planned_ask,
     peers::domain_json,
@@ -59,6 +64,7 @@ async fn ask(api: Api, request: SendAsk) -> Reply<AskedJson> {
         until,
         mode,
         terms,
+        lease_s,
     } = request;
 
     let planned = PlannedAskJson {
@@ -72,7 +78,8 @@ async fn ask(api: Api, request: SendAsk) -> Reply<AskedJson> {
         terms,
         lasts_s: None,
     };
-    send(&api, peer.into(), *parse_planned_ask(planned)?).await
+    let lease = lease_s.map(Duration::from_secs);
+    send(&api, peer.into(), *parse_planned_ask(planned)?, lease).await
 }
 
 /// Handles `GET /v1/asks`.
@@ -102,7 +109,7 @@ async fn asks(api: Api, request: ListAsks) -> Reply<Items<AskJson>> {
 
 /// Sends an ask to `peer` now, also one that was planned for a pairing. If the ask names both an
 /// end and a duration, the earlier end applies.
-pub async fn send(api: &Api, peer: PeerLookup, ask: PairingAsk) -> Reply<AskedJson> {
+pub async fn send(api: &Api, peer: PeerLookup, ask: PairingAsk, lease: Option<Duration>) -> Reply<AskedJson> {
     let PairingAsk {
         required,
         optional,
@@ -131,12 +138,14 @@ pub async fn send(api: &Api, peer: PeerLookup, ask: PairingAsk) -> Reply<AskedJs
         optional,
         reason,
         benefit,
+        lease,
     })
     .await
 }
 
 /// Handles `GET /v1/asks/{id}`. For an open ask to us, it adds what the person needs to decide:
 /// computed answers, the terms that would apply, and similar values for the fields that are empty.
+/// It does so too if `only` names something that an earlier answer left out.
 async fn ask_detail(api: Api, request: ShowAsk) -> Reply<AskDetailJson> {
     let only = parse_selectors(&request.only)?;
     let (ask, mut values) = api.output(view::AskDetail { ask: request.id }).await?;
@@ -146,7 +155,17 @@ async fn ask_detail(api: Api, request: ShowAsk) -> Reply<AskDetailJson> {
         ..AskDetailJson::new(ask.clone().into())
     };
 
-    let awaits_our_answer = ask.direction == AskDirection::In && ask.state == AskState::Open;
+    let mut chosen = chosen_selectors(&ask, &only);
+    let mut awaits_our_answer = ask.direction == AskDirection::In && ask.state == AskState::Open;
+    if ask.state == AskState::Partly && !only.is_empty() {
+        let answerable = api.output(ListAnswerable(ask.ask.clone())).await?;
+        chosen.retain(|selector| answerable.contains(selector));
+        if !chosen.is_empty() {
+            values = preview_stored(&api, &ask).await?;
+            awaits_our_answer = true;
+        }
+    }
+
     if awaits_our_answer {
         let mut address = addresses::parse_choice(request.address.as_deref())?;
         if ask.order.is_some() {
@@ -158,6 +177,7 @@ async fn ask_detail(api: Api, request: ShowAsk) -> Reply<AskDetailJson> {
         if let Some(record) = address {
             if ask.order.is_some() {
                 replace_name(&api, &record, &mut values).await?;
+                detail.ask.mode = default_order_mode(ask.mode, &record).into();
             }
             replace_address(&api, &ask, record, &mut values).await?;
         }
@@ -165,9 +185,10 @@ async fn ask_detail(api: Api, request: ShowAsk) -> Reply<AskDetailJson> {
             let asked = asked_selectors(&ask);
             preview(&api, OnMissingField::Skip, &asked, &mut values).await?;
         }
-        detail.chosen = to_texts(chosen_selectors(&ask, &only));
+        detail.chosen = to_texts(chosen);
         detail.missing = to_texts(missing_selectors(&ask, &values));
         detail.lapses = lapse_time(&api, &ask);
+        detail.answer_lease_s = answer_lease(&api, &ask).map(|lease| lease.as_secs());
         detail.under = terms::find_choice_for_ask(&api, &ask.ask).await;
         detail.alike = similar_values::find(&api, &ask, &values).await?;
     }
@@ -194,6 +215,18 @@ async fn ask_detail(api: Api, request: ShowAsk) -> Reply<AskDetailJson> {
         detail.chosen.retain(|path| !detail.missing.contains(path));
     }
     Ok(detail)
+}
+
+/// The stored values that an ask selects.
+async fn preview_stored(api: &Api, ask: &AskView) -> Reply<Vec<FieldView>> {
+    api.output(view::Preview {
+        peer: Some(ask.peer.clone()),
+        selectors: asked_selectors(ask),
+        missing: OnMissingField::Skip,
+        purpose: Some(ask.purpose.clone()),
+        address: None,
+    })
+    .await
 }
 
 /// Replaces her name among the `values` of an ask about an order by the recipient of `record`.
@@ -247,20 +280,28 @@ async fn replace_address(
     Ok(())
 }
 
-/// The selectors that an answer to the ask `id` lends. `only` is what its request names.
-async fn choose_selectors(api: &Api, id: &str, only: Option<&[String]>) -> Reply<Vec<Selector>> {
-    let (ask, _) = api.output(view::AskDetail { ask: id.to_owned() }).await?;
+/// The selectors that an answer to `ask` lends. `only` is what its request names.
+async fn choose_selectors(
+    api: &Api,
+    ask: &AskView,
+    only: Option<&[String]>,
+) -> Reply<Vec<Selector>> {
     match only {
-        Some(only) => Ok(chosen_selectors(&ask, &parse_selectors(only)?)),
+        Some(only) => Ok(chosen_selectors(ask, &parse_selectors(only)?)),
         // The engine says why it can't be answered.
         None if ask.direction != AskDirection::In || ask.state != AskState::Open => {
-            Ok(asked_selectors(&ask))
+            Ok(asked_selectors(ask))
         }
         None => {
-            let detail = ask_detail(api.clone(), ShowAsk::new(id)).await?;
+            let detail = ask_detail(api.clone(), ShowAsk::new(&ask.ask)).await?;
             if detail.may_be_impostor() {
-                let AskView { peer, ask, .. } = ask;
+                let AskView { peer, ask, .. } = ask.clone();
                 return Err(NodeRefusal::MayBeImpostor { peer, ask }.into());
+            }
+            if chosen_selectors(ask, &[]).is_empty() {
+                let selectors = to_texts(asked_selectors(ask)).join(", ");
+                let ask = ask.ask.clone();
+                return Err(NodeRefusal::NothingByDefault { ask, selectors }.into());
             }
             parse_selectors(&detail.chosen)
         }
@@ -283,15 +324,21 @@ async fn answer(
 
     let until = parse_optional_timestamp(&request.until)?;
     let mode = request.mode.as_ref().map(require_mode).transpose()?;
-    let only = match request.only.as_deref() {
-        Some([]) => Vec::new(),
-        only => choose_selectors(&api, &id, only).await?,
-    };
-
     // A form in which nothing was ticked lends nothing.
-    if only.is_empty() {
-        return Err(bad_parameter("only", "names nothing"));
+    let names_nothing = || bad_parameter("only", "names nothing");
+    if request.only.as_ref().is_some_and(Vec::is_empty) {
+        return Err(names_nothing());
     }
+
+    let (ask, _) = api.output(view::AskDetail { ask: id.clone() }).await?;
+    let only = choose_selectors(&api, &ask, request.only.as_deref()).await?;
+    if only.is_empty() {
+        return Err(names_nothing());
+    }
+
+    let answerable = api.output(ListAnswerable(id.clone())).await?;
+    let mut left_out = required_selectors(&ask);
+    left_out.retain(|selector| answerable.contains(selector) && !only.contains(selector));
 
     let address = addresses::parse_choice(request.address.as_deref())?;
     let make_command = || {
@@ -300,6 +347,7 @@ async fn answer(
             only: only.clone(),
             until,
             mode,
+            lease: request.lease_s.map(Duration::from_secs),
             terms: request.terms.clone(),
             address: address.clone(),
         };
@@ -308,5 +356,8 @@ async fn answer(
     let loan = PlannedGrant::Asked(id.clone());
     let granted =
         terms::lend_under_terms(&api, loan, request.terms.clone(), &only, make_command).await?;
-    Ok(granted.into())
+    Ok(GrantedJson {
+        left_out: to_texts(left_out),
+        ..granted.into()
+    })
 }

@@ -327,8 +327,10 @@ impl RecallingHome {
             RelayAction::Dial { addresses, .. } => addresses.clear(),
             RelayAction::Open(_) | RelayAction::Create(_) | RelayAction::Store { .. } => {}
             RelayAction::Close(_)
+            | RelayAction::CatchUp { .. }
             | RelayAction::Reserve { .. }
             | RelayAction::PublishCard { .. }
+            | RelayAction::WithdrawCards { .. }
             | RelayAction::DeleteOpening { .. } => return None,
         }
 

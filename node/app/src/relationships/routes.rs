@@ -2,28 +2,37 @@
 
 use allod_api::{
     AcceptBackup, AcceptedBackupJson, DeclineBackup, DoneJson, ForgetPeer, ForgottenJson,
-    GrantJson, RecipientJson, ResumePeer, ResumedJson, RevokePeer, convert_all, deliveries_json,
+    GrantJson, RecipientJson, ResumePeer, ResumedJson, RevokePeer, RevokedJson, convert_all,
+    deliveries_json,
 };
 use allod_protocol::{operations::restore::early_resume::ResumeWhenHeard, step::command};
 
-use crate::server::{Api, Reply, Routes, input::parse_selectors};
+use crate::{
+    relocation::take_back,
+    server::{Api, Reply, Routes, input::parse_selectors},
+};
 
 pub fn routes() -> Routes {
     routes!(
         "peers",
-        [
-            forget,
-            resume,
-            accept_backup,
-            decline_backup,
-            revoke_peer = |request: RevokePeer| Ok(command::RevokePeer {
-                peer: request.name.into(),
-                selectors: parse_selectors(&request.selectors)?
-            })
-        ]
+        [forget, resume, accept_backup, decline_backup, revoke_peer]
     )
     .merge(super::overview::routes())
     .merge(super::resumption::routes())
+}
+
+/// Handles `POST /v1/peers/{name}/revoke`.
+async fn revoke_peer(api: Api, request: RevokePeer) -> Reply<RevokedJson> {
+    let selectors = parse_selectors(&request.selectors)?;
+    let revoke = move || command::RevokePeer {
+        peer: request.name.as_str().into(),
+        selectors: selectors.clone(),
+    };
+    let (answer, move_cancelled) = take_back(&api, revoke).await?;
+    Ok(RevokedJson {
+        move_cancelled,
+        ..answer.into()
+    })
 }
 
 /// Handles `POST /v1/peers/{name}/forget`, which ends a relationship and revokes its grants. The
@@ -34,16 +43,17 @@ async fn forget(api: Api, ForgetPeer { name }: ForgetPeer) -> Reply<ForgottenJso
     let grants: Vec<GrantJson> = convert_all(grants.unwrap_or_default());
     let recipients = RecipientJson::merge_all(grants.iter().flat_map(|grant| &grant.recipients));
 
-    let (revoked, deliveries) = api
-        .run(command::Forget {
-            peer: name.clone().into(),
-        })
-        .await?;
+    let peer = name.clone();
+    let forget = move || command::Forget {
+        peer: peer.as_str().into(),
+    };
+    let ((revoked, deliveries), move_cancelled) = take_back(&api, forget).await?;
     Ok(ForgottenJson {
         peer: name,
         revoked,
         deliveries: deliveries_json(deliveries),
         recipients,
+        move_cancelled,
     })
 }
 

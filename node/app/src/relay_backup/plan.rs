@@ -1,9 +1,12 @@
 //! What a home remembers of its backups at relays.
 
+use std::collections::BTreeMap;
+
 use allod_core::relay::json::BackupVersion;
 use allod_protocol::{
     model::{codec::Coded, relay::RelayUrl, time::Timestamp},
     operations::revision::Revision,
+    record::files,
     step::{
         table::Key,
         task::Task,
@@ -14,7 +17,7 @@ use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
 use super::snapshot::ChangeMarks;
-use crate::server::{Api, Reply};
+use crate::server::{Api, Reply, rows::SingletonRow};
 
 const ROW: &str = "relay-backup/plan";
 
@@ -47,6 +50,15 @@ pub(super) struct Replica {
     pub(super) is_tentative: bool,
 }
 
+impl Replica {
+    /// Whether this is the version of our last confirmed upload.
+    pub(super) fn has_upload(&self, version: Version) -> bool {
+        self.stored
+            .as_ref()
+            .is_some_and(|stored| stored.version == version)
+    }
+}
+
 /// An upload that a relay has confirmed.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(super) struct ConfirmedUpload {
@@ -55,6 +67,40 @@ pub(super) struct ConfirmedUpload {
     pub(super) marks: ChangeMarks,
     /// The peers of whom something was left out.
     pub(super) shortened: Vec<String>,
+}
+
+/// For each relay whose backup lacks original files, the size from which they are left out. Their
+/// names are not stored, since the next backup would hold that of a file that was removed.
+#[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
+pub(super) struct FilesLeftOut(BTreeMap<String, u64>);
+
+impl Coded for FilesLeftOut {}
+
+impl SingletonRow for FilesLeftOut {
+    const NAME: &'static str = "relay-backup/files-left-out";
+}
+
+impl FilesLeftOut {
+    pub(super) async fn note(api: &Api, relay: &RelayUrl, from_bytes: Option<u64>) -> Reply<()> {
+        let relay = relay.to_string();
+        let change = move |row: &mut Self| {
+            match from_bytes {
+                Some(from_bytes) => row.0.insert(relay, from_bytes),
+                None => row.0.remove(&relay),
+            };
+        };
+        api.note_in_row(change).await
+    }
+
+    /// The names of the files that the backup at this relay lacks.
+    pub(super) async fn load_names(api: &Api, relay: &RelayUrl) -> Reply<Vec<String>> {
+        let Some(&from_bytes) = api.load_row::<Self>().await?.0.get(relay.as_str()) else {
+            return Ok(Vec::new());
+        };
+        let mut stored = api.step(|tx| Ok(files::list(tx)?)).await?;
+        stored.retain(|file| file.size_bytes >= from_bytes);
+        Ok(stored.into_iter().map(|file| file.name).collect())
+    }
 }
 
 /// Orders the uploads of all devices that have the same 24 words.

@@ -1,7 +1,8 @@
 //! Checks, renews and deletes the backup at each relay.
 //!
 //! Every upload and deletion first asks the relay for its version, and names that as the expected
-//! one. A version above our own is another device's, and is left alone.
+//! one. A version above our own is another device's, and is left alone. While a relay is chosen, its
+//! backup is only ever replaced: if no new one fits, the old one stays.
 
 use std::{collections::HashMap, sync::Mutex, time::Duration};
 
@@ -17,11 +18,12 @@ use allod_protocol::{
         relay::{MailboxSecret, NamedBy, RelayAccess, RelayUrl},
         time::Timestamp,
     },
+    operations::pruning::Originals,
     peer::relays::ManageRelays,
 };
 
 use super::{
-    plan::{BackupPlan, ConfirmedUpload, Replica, Version},
+    plan::{BackupPlan, ConfirmedUpload, FilesLeftOut, Replica, Version},
     snapshot::{self, ChangeMarks},
     throttle::Throttle,
 };
@@ -174,14 +176,20 @@ pub(super) async fn renew(api: &Api, plan: &mut BackupPlan, relay: &RelayUrl) ->
 /// new one if ours is missing or a renewal is due. A newer backup from another device is left
 /// alone.
 ///
-/// A home that was too large is tried again only after the person has changed something herself.
+/// A home that was too large is tried again only after a start, or after the person has changed
+/// something herself.
 async fn check_and_renew(api: &Api, plan: &mut BackupPlan, relay: &RelayUrl) -> Reply<()> {
     let work = api.state::<RenewalState>();
     let marks = ChangeMarks::load(api).await?;
     let replica = plan.replica_or_insert(relay).clone();
-    let is_too_large = replica
-        .too_large
-        .is_some_and(|known| !known.differ_by_own_change(marks));
+    let has_answered = matches!(
+        work.remote_state(relay),
+        Some(RemoteState::Ours | RemoteState::Missing)
+    );
+    let is_too_large = has_answered
+        && replica
+            .too_large
+            .is_some_and(|known| !known.differ_by_own_change(marks));
     let is_due = !is_too_large && is_renewal_due(&replica, marks, &work, api.now());
 
     match work.recent_remote_state(relay, api.now()) {
@@ -198,10 +206,7 @@ async fn check_and_renew(api: &Api, plan: &mut BackupPlan, relay: &RelayUrl) -> 
         return Ok(());
     }
 
-    let has_our_upload = replica
-        .stored
-        .as_ref()
-        .is_some_and(|stored| stored.version == remote_version);
+    let has_our_upload = replica.has_upload(remote_version);
     let needs_upload = !is_too_large && (is_due || !has_our_upload);
 
     // A relay that took nothing last time has not recovered just because it answers.
@@ -215,25 +220,8 @@ async fn check_and_renew(api: &Api, plan: &mut BackupPlan, relay: &RelayUrl) -> 
         work.set_remote_state(relay, remote_state, api.now());
     }
 
-    if !is_too_large {
-        if !needs_upload {
-            return Ok(());
-        }
-        if upload(api, plan, &slot, remote_version, marks).await? == Upload::Finished {
-            return Ok(());
-        }
-    }
-
-    // Her own data no longer fits. The last backup stays until it would hold something that she has
-    // removed.
-    if replica
-        .stored
-        .is_some_and(|stored| stored.marks.removals != marks.removals)
-    {
-        slot.delete(remote_version).await?;
-        plan.replica_or_insert(relay).stored = None;
-        plan.save(api).await?;
-        work.set_remote_state(relay, RemoteState::Missing, api.now());
+    if needs_upload {
+        upload(api, plan, &slot, remote_version, marks).await?;
     }
     Ok(())
 }
@@ -257,17 +245,9 @@ fn is_renewal_due(
         || has_unthrottled_change
 }
 
-/// How an upload ended without an error.
-#[derive(PartialEq, Eq)]
-enum Upload {
-    /// The relay has the backup, or stores no backups at all.
-    Finished,
-    /// The person's own data does not fit.
-    TooLarge,
-}
-
 /// Uploads a backup of this moment in place of the version `expected`. While the relay has no room
-/// for it, smaller backups are tried, which leave out some of what peers have sent.
+/// for it, smaller backups are tried, which leave out the original files and then some of what
+/// peers have sent. If none fits, the replica is marked as too large.
 ///
 /// `marks` are stored as the state of the home that the backup holds. If the home has changed since
 /// they were read, that only causes one renewal too many.
@@ -277,7 +257,7 @@ async fn upload(
     slot: &BackupSlot,
     expected: Version,
     marks: ChangeMarks,
-) -> Reply<Upload> {
+) -> Reply<()> {
     let work = api.state::<RenewalState>();
     let relay = slot.client.url();
     let replica = plan.replica_or_insert(relay);
@@ -292,9 +272,10 @@ async fn upload(
 
     let at = api.now();
     let mut max_bytes = BACKUP_MAX_BYTES;
+    let mut originals = Originals::ThatFit;
     let mut capacity_error = None;
     for _ in 0..=SHORTENINGS_MAX {
-        let Some(backup) = snapshot::make_within(api, max_bytes).await? else {
+        let Some(backup) = snapshot::make_within(api, max_bytes, originals).await? else {
             break;
         };
 
@@ -305,6 +286,7 @@ async fn upload(
             .await;
         match sent {
             Ok(()) => {
+                FilesLeftOut::note(api, relay, backup.files_left_out_from_bytes).await?;
                 let replica = plan.replica_or_insert(relay);
                 replica.stored = Some(ConfirmedUpload {
                     version,
@@ -318,14 +300,14 @@ async fn upload(
                 if !is_own_change {
                     work.throttle(size_bytes.max(backup.read_bytes), api.now());
                 }
-                return Ok(Upload::Finished);
+                return Ok(());
             }
             Err(RelayError::Refused {
                 code: ProblemCode::NotFound,
                 ..
             }) if !plan.chosen.contains(relay) => {
                 work.set_remote_state(relay, RemoteState::Unsupported, api.now());
-                return Ok(Upload::Finished);
+                return Ok(());
             }
             // A proxy in front of the relay may take less than the relay would.
             Err(RelayError::Refused {
@@ -336,17 +318,22 @@ async fn upload(
             Err(error) => return Err(error.to_failure(relay)),
         }
         max_bytes = size_bytes - 1;
+        originals = Originals::LeftOut;
     }
     if let Some(error) = capacity_error {
         return Err(error.to_failure(relay));
     }
 
-    plan.replica_or_insert(relay).too_large = Some(marks);
+    let replica = plan.replica_or_insert(relay);
+    replica.too_large = Some(marks);
+    let remote_state = if replica.has_upload(expected) {
+        RemoteState::Ours
+    } else {
+        RemoteState::Missing
+    };
     plan.save(api).await?;
-    if work.remote_state(relay) == Some(RemoteState::Failing) {
-        work.set_remote_state(relay, RemoteState::Missing, api.now());
-    }
-    Ok(Upload::TooLarge)
+    work.set_remote_state(relay, remote_state, api.now());
+    Ok(())
 }
 
 /// Whether the relay refused a backup for lack of room, so that it might take a smaller one.
@@ -369,6 +356,7 @@ pub(super) async fn delete_leftovers(
     for replica in plan.leftovers(targets) {
         match delete_replica(api, &replica).await {
             Ok(()) => {
+                FilesLeftOut::note(api, &replica.relay, None).await?;
                 plan.replicas.retain(|other| other.relay != replica.relay);
                 plan.save(api).await?;
             }

@@ -7,7 +7,7 @@ use allod_core::{
 use allod_protocol::{
     back_office::feed,
     operations::{
-        pruning,
+        pruning::{self, Originals},
         revision::{self, Revision},
     },
     peer::{case::Case, relationship::Relationship},
@@ -37,7 +37,7 @@ pub struct ChangeMarks {
     grants_digest: [u8; 32],
     edits: u64,
     /// Her own removals and revocations. Nothing that a peer sends changes it.
-    pub(super) removals: u64,
+    removals: u64,
     /// Settings, background work, and peers' gifts and messages.
     rest: u64,
 }
@@ -111,6 +111,8 @@ pub(super) struct Snapshot {
     /// The peers whose data was partly left out to fit the limit. Leaving out only unaccepted gifts
     /// does not put a peer here.
     pub(super) shortened: Vec<String>,
+    /// The original files of this size and more are left out.
+    pub(super) files_left_out_from_bytes: Option<u64>,
     /// How much of the home the engine read for it, while everything else waited.
     pub(super) read_bytes: usize,
 }
@@ -123,13 +125,17 @@ pub async fn make_full(api: &Api) -> Reply<Vec<u8>> {
         .ok_or_else(|| internal_failure("backup"))
 }
 
-/// A backup of this moment of at most `max_bytes`, or `None` if the person's own data is larger.
-pub(super) async fn make_within(api: &Api, max_bytes: usize) -> Reply<Option<Snapshot>> {
+/// A backup of this moment of at most `max_bytes`, or `None` if the person's own records are larger.
+pub(super) async fn make_within(
+    api: &Api,
+    max_bytes: usize,
+    originals: Originals,
+) -> Reply<Option<Snapshot>> {
     let about = load_about(api).await?;
     api.step(move |tx| {
         let vault_bytes = tx.snapshot().1.to_bytes(tx.rng).len();
         let rows_max_bytes = max_bytes.saturating_sub(vault_bytes + FRAMING_BYTES);
-        let Some(pruned) = pruning::prune(tx, rows_max_bytes)? else {
+        let Some(pruned) = pruning::prune(tx, rows_max_bytes, originals)? else {
             return Ok(None);
         };
 
@@ -141,6 +147,7 @@ pub(super) async fn make_within(api: &Api, max_bytes: usize) -> Reply<Option<Sna
         Ok(bytes.map(|bytes| Snapshot {
             bytes,
             shortened: pruned.peers.into_iter().collect(),
+            files_left_out_from_bytes: pruned.files_left_out_from_bytes,
             read_bytes: pruned.read_bytes,
         }))
     })

@@ -75,6 +75,10 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
     allod_home::init::require_available(&session.home)?;
 
     let read_bytes = Arc::new(AtomicU64::new(0));
+    let folder = args
+        .file
+        .as_deref()
+        .and_then(|file| Some(std::path::absolute(file).ok()?.parent()?.to_owned()));
     let from_file = match args.file {
         Some(path) => Some(open_file(path, Arc::clone(&read_bytes)).await?),
         None => None,
@@ -105,6 +109,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
             Some(EngineArg::Redb) => EngineName::Redb,
         },
         path: input.origin,
+        folder,
         phrase,
         passphrase,
     };

@@ -73,8 +73,8 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> CliResult {
     print_revoked(&answer)?;
     super::orders::print_revoked_orders(session, &answer).await?;
     print_why_unsent(session, args.consent, &answer.deliveries).await?;
-    if answer.moving {
-        return print_with_hint("relocation-revoked");
+    if answer.move_cancelled {
+        print_with_hint("relocation-cancelled-for")?;
     }
 
     if is_partial && let Some(status) = answer.deliveries.first() {
@@ -127,6 +127,9 @@ fn print_revoked(answer: &RevokedJson) -> CliResult {
     }
 
     print_revoked_selectors(answer, peer)?;
+    for order in &answer.open_orders {
+        print_message(msg!("order-goes-on", peer, order))?;
+    }
     for lent in &answer.still_lent {
         print_with_hint(msg!(
             "revoke-still-lent",
@@ -159,6 +162,11 @@ fn print_revoked(answer: &RevokedJson) -> CliResult {
 fn print_revoked_selectors(answer: &RevokedJson, peer: &str) -> CliResult {
     let mut printed = HashSet::new();
     for grant in &answer.revoked {
+        if let Some(order) = &grant.order {
+            print_message(msg!("order-revoked", peer, order))?;
+            continue;
+        }
+
         // The caller reports the selectors that another grant still lends.
         let ended = grant
             .selectors

@@ -358,6 +358,7 @@ impl<'c> ImportBatch<'c> {
         let mut request = ImportFile {
             dry_run: args.dry_run,
             me: args.me,
+            allow: args.allow.clone(),
             ..ImportFile::new()
         };
         let confirmed_map = match sending {
@@ -513,6 +514,8 @@ pub struct ImportArgs {
     pub about: Option<String>,
     #[arg(long, value_name = "COLUMN", conflicts_with_all = ["about", "undo"])]
     pub number: Option<String>,
+    #[arg(long, value_name = "NAME", conflicts_with = "undo")]
+    pub allow: Vec<String>,
     #[arg(long, conflicts_with = "undo")]
     pub how: bool,
     #[arg(long)]

@@ -9,6 +9,7 @@ use allod_api::{
 };
 use allod_messages::{
     fields::{groups_of_selectors, is_home_line},
+    for_shell,
     locale::{Locale, timestamp_of},
 };
 use allod_protocol::{
@@ -22,6 +23,7 @@ use itertools::Itertools;
 use super::join_numbered;
 use crate::{
     addresses,
+    asks::suggest_adding,
     grants::{PreviewedHolder, preview_grant},
     peers::descriptions::describe_stranger,
     recipients::describe_for_ask,
@@ -166,7 +168,43 @@ pub async fn check_in(
         let selectors = lacking.iter().map(safe_text).join(", ");
         print_message(msg!("check-in-lacks", peer = &check_in.name, selectors))?;
     }
+    if args.lend {
+        print_left_out(preview, &check_in)?;
+    }
     Ok(())
+}
+
+/// Names the required details that `--lend` has left out as sensitive, and says how to lend them.
+fn print_left_out(preview: &PreviewJson, check_in: &OwnCheckInJson) -> CliResult {
+    let Some(AskDetailJson { ask, .. }) = &preview.request else {
+        return Ok(());
+    };
+    let left_out = ask
+        .selectors
+        .iter()
+        .filter(|asked| asked.required && asked.delicate && !preview.lent.contains(&asked.selector))
+        .map(|asked| asked.selector.as_str())
+        .collect_vec();
+    if left_out.is_empty() {
+        return Ok(());
+    }
+
+    // A check-in that lends nothing leaves no request behind.
+    if let Some(answered) = check_in.ask.as_ref().filter(|_| !check_in.lend.is_empty()) {
+        return suggest_adding(answered, &left_out, &[]);
+    }
+
+    let words = [check_in.name.as_str()].into_iter();
+    let words = words.chain(left_out.iter().copied());
+    let mut words = words
+        .chain(["--purpose", ask.purpose.as_str()])
+        .map(for_shell);
+    print_message(msg!(
+        "answer-lend-left-out",
+        peer = &check_in.name,
+        selectors = left_out.join(", "),
+        arguments = words.join(" ")
+    ))
 }
 
 /// Refuses `--name` before anything is sent, unless the company is new and the name is free.

@@ -1,12 +1,12 @@
 //! The `data remove` command, which removes a field at once, or a record after a preview and
 //! confirmation.
 
-use allod_api::{ListRecords, RemovePath};
-use allod_protocol::model::path::Path;
+use allod_api::{ListGrants, ListRecords, RemovePath};
+use allod_protocol::model::{path::Path, postal::ADDRESS_KIND};
 use clap::Args;
 
 use crate::terminal::{
-    CliResult, Consent, Session,
+    CliResult, Consent, PagingArgs, Session,
     formatting::{print_delivery_statuses, safe_list},
     screen::{eprint_message, print_message},
 };
@@ -47,7 +47,28 @@ async fn confirm_removing_record(session: &Session, record: &str, consent: Conse
                 .map(|item| safe_list(&item.fields))
                 .unwrap_or_default();
             eprint_message(msg!("remove-preview", record, fields));
+            name_ending_loans(session, record).await?;
         }
     }
     consent.confirm(msg!("remove-ask", record)).await
+}
+
+/// Names the loans from which removing a saved address takes it back.
+async fn name_ending_loans(session: &Session, record: &str) -> CliResult {
+    if !record.starts_with(&format!("{ADDRESS_KIND}/")) {
+        return Ok(());
+    }
+
+    let mut pages = session.paged_listing(ListGrants::new(), &PagingArgs::default());
+    for loan in pages.fetch_all().await? {
+        if !loan.lends_saved_address(record) {
+            continue;
+        }
+        let peer = &loan.peer;
+        eprint_message(match loan.order_name() {
+            Some(order) => msg!("address-removal-order", peer, order),
+            None => msg!("address-removal-loan", peer, grant = &loan.grant),
+        });
+    }
+    Ok(())
 }

@@ -135,5 +135,5 @@ pub async fn confirm(
 pub async fn ask(api: Api, request: GatewayAsk) -> Reply<AskedJson> {
     let ask = parse_planned_ask(request.body)?;
     let customer = find_customer(&api, request.person).await?;
-    asks::routes::send(&api, customer.into(), *ask).await
+    asks::routes::send(&api, customer.into(), *ask, None).await
 }

@@ -30,7 +30,7 @@ use super::json::{
     Backup, BackupVersion, BoardPage, Item, OpenRequest, Opened, Posted, ProblemCode,
     PushSubscription, ReadMailbox, ReadRequest, ReadResponse, ReaderRequest, RefusalBody,
     RefusedMailboxes, RelayInfo, ReserveMailbox, ReserveRequest, StoredVersion, WAIT_MAX_S,
-    from_hex, is_cursor,
+    WithdrawCardsRequest, from_hex, is_cursor,
 };
 use crate::{
     failed_path::FailedPath,
@@ -408,17 +408,41 @@ impl RelayClient {
     }
 
     /// Files an encoded [`allod_protocol::wire::card::FiledCard`]. That also opens the mailbox, and
-    /// lets it take openings.
+    /// lets it take openings. The secret of `counter` can withdraw the card.
     ///
     /// # Errors
     /// [`ProblemCode::Over`] if the relay has a later filing of the same shard.
     pub async fn file_card(
         &self,
         secret: &MailboxSecret,
+        counter: Option<MailboxName>,
         card: Vec<u8>,
     ) -> Result<Opened, RelayError> {
-        let path = mailbox_path(secret.name()) + "/card";
+        let mut path = mailbox_path(secret.name()) + "/card";
+        if let Some(counter) = counter {
+            path = format!("{path}?counter={}", HEXLOWER.encode(&counter.0));
+        }
         self.call(Method::PUT, path, Some(secret), card, 0).await
+    }
+
+    /// Withdraws the cards of the counters in our credentials, except those that were filed with
+    /// the mailbox `kept`. `codes` are the names of our codes.
+    ///
+    /// # Errors
+    /// [`ProblemCode::NotFound`] from an older relay.
+    pub async fn withdraw_cards(
+        &self,
+        kept: MailboxName,
+        codes: &[[u8; 16]],
+    ) -> Result<(), RelayError> {
+        let request = WithdrawCardsRequest {
+            keep: HEXLOWER.encode(&kept.0),
+            codes: codes.iter().map(|name| HEXLOWER.encode(name)).collect(),
+        };
+        let body = serde_json::to_vec(&request).map_err(|_| RelayError::NotAllowed)?;
+        self.call::<IgnoredAny>(Method::POST, "cards/withdraw".to_owned(), None, body, 0)
+            .await?;
+        Ok(())
     }
 
     /// Fetches one card that is filed at this address, unverified. The request has no headers, so

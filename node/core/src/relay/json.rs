@@ -85,6 +85,15 @@ pub struct Gossip {
     pub key: String,
 }
 
+/// The body of `POST /v1/cards/withdraw`.
+#[derive(Serialize, Deserialize)]
+pub struct WithdrawCardsRequest {
+    /// The name of the caller's mailbox for openings. The cards that were filed with it stay.
+    pub keep: String,
+    /// The names of the caller's codes, for cards whose counter the relay does not know.
+    pub codes: Vec<String>,
+}
+
 /// The answer to `PUT /v1/mailboxes/NAME`, and to the filing of a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Opened {

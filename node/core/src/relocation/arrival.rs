@@ -7,8 +7,8 @@
 use allod_platform::rng;
 use allod_protocol::{
     model::{
-        codec::Coded,
-        relay::{NamedBy, RelayAccess, RelayUrl},
+        codec::{Coded, DecodeError},
+        relay::{NamedBy, Proxy, RelayAccess, RelayUrl},
     },
     operations::relocation::{Mark, MarkKey, MoveCode},
 };
@@ -21,11 +21,12 @@ use super::{
 };
 use crate::{
     failure::{Failure, NodeRefusal},
+    http_client::Route,
     relay::client::RelayClient,
     system::{BoxFuture, Environment},
 };
 
-/// How many copies are fetched for one code. Only a revocation on the old device makes another.
+/// How many copies are fetched for one code. Only an older program makes a second, when it revokes.
 const COPIES_MAX: usize = 3;
 
 /// What a staged home needs to finish its move. It opens no copy, so it is stored unsealed.
@@ -38,9 +39,18 @@ pub struct Arrival {
     writer: [u8; 16],
     /// The id of the staged home.
     node: String,
+    /// The code's proxy. Only [`Arrival::to_bytes`] stores it.
+    #[serde(skip)]
+    proxy: Option<Proxy>,
 }
 
 impl Coded for Arrival {}
+
+/// The stored form of an arrival whose relay has a proxy. The proxy's login is not stored.
+#[derive(Serialize, Deserialize)]
+struct ProxiedArrival(Arrival, Proxy);
+
+impl Coded for ProxiedArrival {}
 
 /// The storage of a device that has no running home.
 pub trait NewHome: Sync {
@@ -58,8 +68,9 @@ pub trait NewHome: Sync {
 /// removes the arrival and may run the home. `staged` is what an earlier attempt has left.
 ///
 /// # Errors
-/// If the relay has no copy, the code is used or cancelled, the copy is unreadable, another home
-/// is staged, or as [`Arrival::settle`]. The home may be staged then, and the call can be repeated.
+/// If this device can't use the code's proxy, the relay has no copy, the code is used or cancelled,
+/// the copy is unreadable, another home is staged, or as [`Arrival::settle`]. The home may be staged
+/// then, and the call can be repeated.
 pub async fn receive(
     environment: &'static dyn Environment,
     code: &MoveCode,
@@ -72,6 +83,11 @@ pub async fn receive(
 
     loop {
         if let Some(arrival) = staged.as_ref().filter(|arrival| arrival.key == key) {
+            // Only the code can have the proxy's login.
+            let arrival = Arrival {
+                proxy: code.proxy().cloned(),
+                ..arrival.clone()
+            };
             match arrival.settle(environment).await {
                 Err(failure) if failure == outdated && fetched_copies < COPIES_MAX => {}
                 outcome => return outcome,
@@ -93,6 +109,7 @@ pub async fn receive(
             copy: number,
             writer,
             node,
+            proxy: code.proxy().cloned(),
         };
         home.stage(copy, &arrival, staged.as_ref()).await?;
         staged = Some(arrival);
@@ -100,6 +117,29 @@ pub async fn receive(
 }
 
 impl Arrival {
+    /// Reads what [`Self::to_bytes`] wrote.
+    ///
+    /// # Errors
+    /// If the bytes are anything else.
+    pub fn from_bytes(bytes: &[u8]) -> Result<Self, DecodeError> {
+        match ProxiedArrival::decode(bytes) {
+            Ok(ProxiedArrival(arrival, proxy)) => Ok(Self {
+                proxy: Some(proxy),
+                ..arrival
+            }),
+            Err(_) => Self::decode(bytes),
+        }
+    }
+
+    /// Its stored form on a device that can use a proxy.
+    #[must_use]
+    pub fn to_bytes(&self) -> Vec<u8> {
+        match &self.proxy {
+            Some(proxy) => ProxiedArrival(self.clone(), proxy.clone()).encode(),
+            None => self.encode(),
+        }
+    }
+
     /// Replaces the staged copy at the relay by this home's mark, unless that is done. Success
     /// means that this home may run.
     ///
@@ -107,7 +147,7 @@ impl Arrival {
     /// If the relay does not answer, shows another mark or a newer copy, or shows neither a copy
     /// nor a mark.
     pub async fn settle(&self, environment: &'static dyn Environment) -> Result<(), Failure> {
-        let slot = self.slot(environment);
+        let slot = self.slot(environment)?;
         let mut content = slot.look().await?;
         if content == Content::Copy(self.copy) {
             if slot.put_mark(self.copy, self.mark()).await? == Swap::Won {
@@ -124,7 +164,7 @@ impl Arrival {
     /// # Errors
     /// As [`Self::settle`], and `NodeRefusal::RelocationUnfinished` if the copy still waits.
     pub async fn confirm(&self, environment: &'static dyn Environment) -> Result<(), Failure> {
-        match self.slot(environment).look().await? {
+        match self.slot(environment)?.look().await? {
             Content::Copy(number) if number == self.copy => {
                 Err(NodeRefusal::RelocationUnfinished {}.into())
             }
@@ -167,8 +207,9 @@ impl Arrival {
         Err(refusal.into())
     }
 
-    fn slot(&self, environment: &'static dyn Environment) -> Slot<'_> {
-        Slot::new(client_for(environment, &self.relay), &self.key)
+    fn slot(&self, environment: &'static dyn Environment) -> Result<Slot<'_>, Failure> {
+        let client = client_for(environment, &self.relay, self.proxy.as_ref())?;
+        Ok(Slot::new(client, &self.key))
     }
 
     fn mark(&self) -> Mark {
@@ -192,7 +233,7 @@ async fn fetch_copy(
     code: &MoveCode,
 ) -> Result<(u64, FetchedCopy), Failure> {
     let key = code.mark_key();
-    let slot = Slot::new(client_for(environment, code.relay()), &key);
+    let slot = Slot::new(client_for(environment, code.relay(), code.proxy())?, &key);
     let Some(bytes) = slot.fetch().await? else {
         let relay = code.relay().to_string();
         return Err(NodeRefusal::RelocationNotFound { relay }.into());
@@ -212,11 +253,28 @@ fn refusal_for(mark: Mark) -> NodeRefusal {
     }
 }
 
-/// The owner has entered this relay's address herself, as a part of the code.
-fn client_for(environment: &'static dyn Environment, relay: &RelayUrl) -> RelayClient {
+/// The owner has entered this relay and its proxy herself, as parts of the code.
+fn client_for(
+    environment: &'static dyn Environment,
+    relay: &RelayUrl,
+    proxy: Option<&Proxy>,
+) -> Result<RelayClient, Failure> {
+    if let Some(proxy) = proxy {
+        let url = proxy.url().unwrap_or(proxy.address());
+        let address = proxy.address().to_owned();
+        if environment.connect(Route::Proxy(url.to_owned())).is_none() {
+            return Err(NodeRefusal::RelocationProxyUnusable { proxy: address }.into());
+        }
+        if proxy.url().is_none() {
+            return Err(NodeRefusal::RelocationProxyLogin { proxy: address }.into());
+        }
+    }
+
     let access = RelayAccess {
         url: relay.clone(),
-        named_by: NamedBy::Us { proxy: None },
+        named_by: NamedBy::Us {
+            proxy: proxy.cloned(),
+        },
     };
-    RelayClient::new(environment, &access)
+    Ok(RelayClient::new(environment, &access))
 }

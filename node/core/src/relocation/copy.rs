@@ -1,19 +1,21 @@
 //! Seals and opens the copy of a retired home (`docs/protocol/move.md` §34.2).
 //!
 //! A copy has the layout of a backup, under a key of the move. Unlike a backup it holds every row
-//! as it is, and a vault without a passphrase.
+//! as it is, a vault without a passphrase, and the [`CarriedSettings`].
 
 use std::io::{self, Cursor, Read, Write};
 
 use allod_crypto::{CryptoRng, SecretKey, Vault, XWingSecret, xwing::CIPHERTEXT_BYTES};
 use allod_protocol::{
-    model::time::Now,
+    model::{codec::Coded, time::Now},
     operations::relocation::{self, Departure, MoveCode, MoveKey, Way},
     step::{
-        store::{Store, View},
+        store::{Batch, Row, Store, View},
         tx::{StepError, Tx},
     },
 };
+use allod_upgrade::{Context, UpgradeError};
+use serde::{Deserialize, Serialize};
 
 use crate::{
     backup::{
@@ -28,6 +30,19 @@ use crate::{
 const FILE_MAGIC: &[u8; 8] = b"ALLODMOV";
 /// The first byte of a copy at a relay. A mark has another.
 const COPY_TAG: u8 = 0;
+/// The key of the row that holds the settings. It sorts first, and belongs to no table.
+const SETTINGS_KEY: [u8; 1] = [0];
+
+/// What a computer keeps outside its rows, and a move carries although no backup does.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CarriedSettings {
+    /// The name of the store's engine. A phone has none.
+    pub store_engine: Option<String>,
+    /// The content of the file by which the home owns its folder for daily backups.
+    pub backup_mark: Option<Vec<u8>>,
+}
+
+impl Coded for CarriedSettings {}
 
 /// Writes the copy of a retired home, in the form that its way needs, and returns the writer.
 ///
@@ -36,7 +51,7 @@ const COPY_TAG: u8 = 0;
 pub fn write<W: Write>(
     mut out: W,
     departure: &Departure,
-    about: &BackupMetadata,
+    (about, settings): (&BackupMetadata, &CarriedSettings),
     (view, vault): (&dyn View, &Vault),
     rng: &mut dyn CryptoRng,
 ) -> Result<W, WriteError> {
@@ -59,6 +74,7 @@ pub fn write<W: Write>(
     let vault_file = open_vault.to_bytes(rng);
 
     let mut writer = BackupWriter::begin_unredacted(out, about, key, &vault_file, rng)?;
+    writer.write_row(&SETTINGS_KEY, &settings.encode())?;
     for row in scan_all_rows(view) {
         let (key, value) = row?;
         writer.write_row(&key, &value)?;
@@ -71,6 +87,9 @@ pub struct OpenCopy<R> {
     pub about: BackupMetadata,
     /// It has no passphrase.
     pub vault: Vault,
+    pub settings: CarriedSettings,
+    /// The first row of an older program's copy, which has no settings.
+    first_row: Option<Row>,
     rows: RowReader<R>,
 }
 
@@ -81,7 +100,7 @@ impl FetchedCopy {
     /// Opens what a relay keeps for this code. Returns the copy's number too.
     ///
     /// # Errors
-    /// If the bytes are no copy of this move, or come from another version of the program.
+    /// If the bytes are no copy of this move, or come from a newer program.
     pub fn from_relay(bytes: Vec<u8>, code: &MoveCode) -> Result<(u64, Self), Failure> {
         let mut input = Cursor::new(bytes);
         let [COPY_TAG, number @ ..] = read_array::<9>(&mut input)? else {
@@ -98,8 +117,8 @@ impl<R: Read> OpenCopy<R> {
     /// Opens a file with the secret key of the home that it was sealed to.
     ///
     /// # Errors
-    /// If it is no file of a move, is for another home, is damaged, or comes from another version
-    /// of the program.
+    /// If it is no file of a move, is for another home, is damaged, or comes from a newer
+    /// program.
     pub fn from_file(mut input: R, secret: XWingSecret) -> Result<Self, Failure> {
         if read_array(&mut input).ok().as_ref() != Some(FILE_MAGIC) {
             return Err(NodeRefusal::RelocationNoFile {}.into());
@@ -114,8 +133,8 @@ impl<R: Read> OpenCopy<R> {
         })
     }
 
-    /// Copies the rows into an empty `store`, and makes a running home of them. Returns the move as
-    /// the copy held it. After a failure the store must be discarded.
+    /// Copies the rows into an empty `store`, upgrades them, and makes a running home of them.
+    /// Returns the move as the copy held it. After a failure the store must be discarded.
     ///
     /// # Errors
     /// If the rows are unreadable or damaged, or if the store fails.
@@ -125,8 +144,26 @@ impl<R: Read> OpenCopy<R> {
         now: Now,
         rng: &mut dyn CryptoRng,
     ) -> Result<Departure, Failure> {
+        if let Some((key, value)) = self.first_row.take() {
+            let mut batch = Batch::new();
+            batch.put(key, value);
+            store.commit(&batch)?;
+        }
         copy_rows(&mut self.rows, store, read_failure)?;
         store.check()?;
+
+        let mut context = Context {
+            vault: &self.vault,
+            rng,
+            now,
+            name_database: |_| None,
+        };
+        let converted = match self.rows.upgrade.rows(store, &mut context) {
+            Ok(writes) => writes,
+            Err(UpgradeError::Store(fault)) => return Err(fault.into()),
+            Err(UpgradeError::Older) => return Err(read_failure(ReadError::Older)),
+        };
+        store.commit(&converted)?;
 
         let mut tx = Tx::new(store, &self.vault, rng, now);
         let departure = relocation::arrive(&mut tx).map_err(|error| match error {
@@ -139,15 +176,28 @@ impl<R: Read> OpenCopy<R> {
     }
 
     fn open(input: R, key: SecretKey) -> Result<Self, ReadError> {
-        let OpenBackup { about, vault, rows } = ClosedBackup::read(input)?.open_with_key(key)?;
-        if rows.upgrade.is_needed() {
-            return Err(ReadError::Older);
-        }
+        let OpenBackup {
+            about,
+            vault,
+            mut rows,
+        } = ClosedBackup::read(input)?.open_with_key(key)?;
         let vault = Vault::read(&vault)
             .ok()
             .and_then(|file| file.unlock_unprotected().ok())
             .ok_or(ReadError::Damaged)?;
-        Ok(Self { about, vault, rows })
+
+        let mut first_row = Some(rows.next_row()?.ok_or(ReadError::Damaged)?);
+        let settings = match first_row.take_if(|(key, _)| *key == SETTINGS_KEY) {
+            Some((_, bytes)) => CarriedSettings::decode(&bytes).map_err(|_| ReadError::Damaged)?,
+            None => CarriedSettings::default(),
+        };
+        Ok(Self {
+            about,
+            vault,
+            settings,
+            first_row,
+            rows,
+        })
     }
 }
 
@@ -182,7 +232,7 @@ mod tests {
     use allod_protocol::{
         model::relay::RelayUrl,
         operations::relocation::Relocate,
-        step::{store::Batch, table::Table, task::Task},
+        step::{table::Table, task::Task},
     };
 
     use super::*;
@@ -199,6 +249,13 @@ mod tests {
 
     fn about() -> BackupMetadata {
         BackupMetadata::new("id".to_owned(), "Ana".to_owned(), ConfiguredKind::Person)
+    }
+
+    fn settings() -> CarriedSettings {
+        CarriedSettings {
+            store_engine: Some("redb".to_owned()),
+            backup_mark: Some(vec![1, 2, 3, 4]),
+        }
     }
 
     fn now() -> Now {
@@ -231,7 +288,8 @@ mod tests {
 
         fn sealed(&self) -> Vec<u8> {
             let home: (&dyn View, _) = (&self.store, &self.vault);
-            write(Vec::new(), &self.departure, &about(), home, &mut rng()).unwrap()
+            let about = (&about(), &settings());
+            write(Vec::new(), &self.departure, about, home, &mut rng()).unwrap()
         }
     }
 
@@ -266,6 +324,31 @@ mod tests {
         copy.store_into(&mut store, now(), &mut rng()).unwrap();
         assert_eq!(store.get(&CELL).unwrap().unwrap(), b"lent to us");
         assert!(!Departure::exists(&store).unwrap());
+        assert_eq!(copy.settings, settings());
+        assert_eq!(store.get(&SETTINGS_KEY).unwrap(), None);
+    }
+
+    #[test]
+    fn an_older_programs_later_copy_has_no_settings_and_loses_no_row() {
+        let rng = &mut rng();
+        let code = code();
+        let home = RetiredHome::new(Way::Relay(MoveCode::parse(&code.to_text()).unwrap()));
+        let head = [[COPY_TAG].as_slice(), &2_u64.to_be_bytes()].concat();
+        let vault_file = home.vault.to_bytes(rng);
+        let key = code.copy_key(2);
+        let mut writer =
+            BackupWriter::begin_unredacted(head, &about(), key, &vault_file, &mut *rng).unwrap();
+        for row in scan_all_rows(&home.store) {
+            let (key, value) = row.unwrap();
+            writer.write_row(&key, &value).unwrap();
+        }
+        let (bytes, _) = writer.finish().unwrap();
+
+        let (number, mut copy) = FetchedCopy::from_relay(bytes, &code).unwrap();
+        assert_eq!((number, &copy.settings), (2, &CarriedSettings::default()));
+        let mut store = MemoryStore::new();
+        copy.store_into(&mut store, now(), rng).unwrap();
+        assert_eq!(store.get(&CELL).unwrap().unwrap(), b"lent to us");
     }
 
     #[test]

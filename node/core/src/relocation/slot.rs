@@ -88,8 +88,8 @@ impl<'a> Slot<'a> {
         bytes.map_err(|error| self.failure(&error))
     }
 
-    /// Stores the copy with this `number` in place of an earlier one. `replaced` is 0 for the
-    /// first.
+    /// Stores the copy with this `number`. `replaced` is 0, unless an older program has stored an
+    /// earlier one.
     pub async fn put_copy(
         &self,
         replaced: u64,

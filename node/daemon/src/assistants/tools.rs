@@ -204,6 +204,7 @@ impl Caller {
             optional: Vec::new(),
             reason: Some(reason),
             benefit: None,
+            lease: None,
         };
         let ask = self.run(command).await?;
         let next = "Tell the person that a question waits in Allod. \

@@ -25,10 +25,14 @@ use allod_protocol::model::{
 use rand_core::Rng;
 
 use super::{
-    folder::{DAY, Folder, SavedBackup},
+    folder::{DAY, Folder, SavedBackup, is_due},
     schedule::{self, BackupState, MISSING, Newest, Schedule},
 };
 use crate::HasNode;
+
+/// How much a caller waits for to be read, which takes a slow memory stick about two seconds. Larger
+/// files count by their names until the background work has read them.
+const READ_FOR_CALLER_MAX_BYTES: u64 = 32 << 20;
 
 /// The routes that show, schedule and stop daily backups.
 pub fn routes() -> Routes {
@@ -44,7 +48,11 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
     let uses_relay = relay.relay.is_some() || !relay.deleting.is_empty();
     let relay = uses_relay.then_some(relay);
     let mut shown = BackupsJson {
-        last: schedule.last.map(Time),
+        // A clock that ran ahead must not make a backup look recent for years.
+        last: schedule
+            .last
+            .filter(|at| at.since(api.now()) < DAY)
+            .map(Time),
         holds_lent,
         relay,
         ..BackupsJson::default()
@@ -71,43 +79,43 @@ async fn backups_show(api: Api, _: ShowBackups) -> Reply<BackupsJson> {
         .filter(|why| why != MISSING);
     let other_disk = api.load_row::<Newest>().await?.other_disk(&api);
     let home = api.home().to_owned();
-    blocking(move || {
-        Ok(with_folder_contents(
-            shown,
-            &folder,
-            &home,
-            other_disk.as_deref(),
-        ))
+    let reader = schedule::content_reader(&api).await?;
+    let mut reader = reader.with_budget(READ_FOR_CALLER_MAX_BYTES);
+    let (now, listed_folder) = (api.now(), folder.clone());
+    let (listed, same_disk) = blocking(move || {
+        let listed = listed_folder
+            .require_present(other_disk.as_deref())
+            .and_then(|()| listed_folder.list_backups(&mut reader, now));
+        Ok((listed, disk::is_same_disk(&listed_folder.path, &home)))
     })
-    .await
-}
+    .await?;
 
-/// Adds a folder's settings and files to the answer. It blocks on the disk.
-fn with_folder_contents(
-    mut shown: BackupsJson,
-    folder: &Folder,
-    home: &Path,
-    other_disk: Option<&Path>,
-) -> BackupsJson {
-    let to_json = |backup: SavedBackup| BackupFileJson {
-        file: backup.file.display().to_string(),
-        at: Time(backup.at),
-        until: Time(folder.expires_at(&backup)),
-    };
-    let listed = folder
-        .require_present(other_disk)
-        .and_then(|()| folder.list_backups());
     match listed {
-        Ok(backups) => {
-            shown.files = backups.into_iter().map(to_json).collect();
-            shown.same_disk = disk::is_same_disk(&folder.path, home);
+        Ok(files) => {
+            let last_saved = schedule.last_saved.unwrap_or_default();
+            if shown.problem.is_none() && is_due(&files, last_saved, now) {
+                schedule::wake(&api);
+            }
+            shown.files = files.into_iter().filter_map(usable_file).collect();
+            shown.same_disk = same_disk;
+            if shown.files.is_empty() {
+                shown.problem.get_or_insert_with(|| "damaged".to_owned());
+            }
         }
         Err(error) => shown.problem = Some(schedule::classify_error(&error).to_owned()),
     }
 
     shown.folder = Some(folder.path.display().to_string());
     shown.keep = Some(folder.keep_days);
-    shown
+    Ok(shown)
+}
+
+fn usable_file(backup: SavedBackup) -> Option<BackupFileJson> {
+    backup.is_usable.then(|| BackupFileJson {
+        file: backup.file.display().to_string(),
+        at: Time(backup.at),
+        until: Time(backup.expires_at),
+    })
 }
 
 /// Checks for `doctor` that there is a recent backup. A home that was set up today has none yet,
@@ -117,8 +125,8 @@ pub async fn check_backups(api: &Api) -> Option<Check> {
         return None;
     }
 
-    let last = api.load_row::<Schedule>().await.ok()?.last;
     let shown = backups_show(api.clone(), ShowBackups::new()).await.ok()?;
+    let last = shown.last.map(|at| at.0);
     if let Some((folder, why)) = shown.folder.zip(shown.problem) {
         return Some(
             Check::problem("backup", "node-backup-folder")
@@ -233,8 +241,9 @@ async fn save_first(api: &Api, folder: &Folder) -> Result<(Timestamp, Newest), F
     let (backup, marks) = schedule::make_backup(api).await?;
     let at = backup.metadata.created_at;
     let home = api.home().to_owned();
+    let mut reader = schedule::content_reader(api).await?;
     schedule::with_folder(api, folder, move |folder| {
-        folder.save(backup, &home)?;
+        folder.save(backup, &home, &mut reader)?;
         folder.write_marker()?;
         let newest = Newest {
             marks,

@@ -23,7 +23,10 @@ use tokio::{
     time::{sleep, timeout},
 };
 
-use super::folder::Folder;
+use super::{
+    contents::{ContentReader, KnownContents},
+    folder::{Folder, is_due},
+};
 use crate::HasNode;
 
 /// The problem of a folder that is gone, or whose disk is not connected.
@@ -122,6 +125,19 @@ pub struct BackupState {
     /// Why the last attempt failed.
     pub failure: Mutex<Option<String>>,
     throttle: Throttle,
+    contents: KnownContents,
+    /// When the last of the folder's files expires, as of the last pruning.
+    last_expiry: Mutex<Option<Timestamp>>,
+}
+
+/// Returns a reader for the files in the folder.
+///
+/// # Errors
+/// If the node is locked.
+pub async fn content_reader(api: &Api) -> Result<ContentReader, Failure> {
+    let key = api.step(|tx| Ok(tx.snapshot().1.backup_key())).await?;
+    let known = api.state::<BackupState>().contents.clone();
+    Ok(ContentReader::new(key, known))
 }
 
 /// Records that the person has downloaded a complete backup, which was made at `at`.
@@ -139,7 +155,8 @@ pub async fn holds_until(api: &Api) -> Option<Timestamp> {
     let schedule: Schedule = api.load_row().await.ok()?;
     let days = u32::from(schedule.active_folder(api)?.keep_days);
     let expires_at = schedule.last_saved?.after(super::folder::DAY * days);
-    Some(expires_at.max(api.now()))
+    let last_expiry = *locked(&api.state::<BackupState>().last_expiry);
+    Some(expires_at.max(api.now())).max(last_expiry)
 }
 
 /// Saves a backup after each change and each day, until the node stops.
@@ -228,20 +245,30 @@ pub async fn catch_up(api: &Api) -> Result<(), Failure> {
 async fn save_and_prune(api: &Api, folder: &Folder) -> Result<(), Failure> {
     let newest: Newest = api.load_row().await?;
     let other_disk = newest.other_disk(api);
+    let last_saved = api
+        .load_row::<Schedule>()
+        .await?
+        .last_saved
+        .unwrap_or_default();
+    let mut reader = content_reader(api).await?;
     let now = api.now();
-    let is_day_over = with_folder(api, folder, move |folder| {
+    let lacks_current = with_folder(api, folder, move |folder| {
         folder.require_present(other_disk.as_deref())?;
-        folder.is_due(now)
+        Ok(is_due(
+            &folder.list_backups(&mut reader, now)?,
+            last_saved,
+            now,
+        ))
     })
     .await?;
 
     let is_behind = api.node().shard.is_none() && ChangeMarks::load(api).await? != newest.marks;
     // A failure is shown until a backup succeeds, or none is needed.
-    if !is_day_over && !is_behind {
+    if !lacks_current && !is_behind {
         record_problem(api, None);
     }
 
-    if is_day_over || (is_behind && may_follow_changes(api)) {
+    if lacks_current || (is_behind && may_follow_changes(api)) {
         // Expired backups go even if no new one can be saved, and they may be what fills the disk.
         let _ = prune(api, folder).await;
         save_next(api, folder, &newest).await?;
@@ -265,10 +292,11 @@ async fn save_next(api: &Api, folder: &Folder, newest: &Newest) -> Result<(), Fa
     let (backup, marks) = make_backup(api).await?;
     let at = backup.metadata.created_at;
     let home = api.home().to_owned();
+    let mut reader = content_reader(api).await?;
     let is_on_other_disk = with_folder(api, folder, move |folder| {
         // The disk may have gone while the backup was made.
         require_present(folder)?;
-        folder.save(backup, &home)?;
+        folder.save(backup, &home, &mut reader)?;
         Ok(!disk::is_same_disk(&folder.path, &home))
     })
     .await?;
@@ -313,8 +341,12 @@ pub async fn make_backup(api: &Api) -> Result<(BackupFile, ChangeMarks), Failure
 /// # Errors
 /// `NodeRefusal::BackupFolder` if the folder can't be read or changed.
 pub async fn prune(api: &Api, folder: &Folder) -> Result<(), Failure> {
+    let mut reader = content_reader(api).await?;
     let now = api.now();
-    with_folder(api, folder, move |folder| folder.prune(now)).await
+    let last_expiry =
+        with_folder(api, folder, move |folder| folder.prune(&mut reader, now)).await?;
+    *locked(&api.state::<BackupState>().last_expiry) = last_expiry;
+    Ok(())
 }
 
 /// Runs work on the folder's files, and remembers why it failed.

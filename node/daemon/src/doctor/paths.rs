@@ -3,8 +3,9 @@
 use std::time::Duration;
 
 use allod_app::peers::{is_sought, relays_in_use};
-use allod_connect::{Connector, Reach, Route, look_up, network};
+use allod_connect::{Connector, Reach, Route, look_up, network, probe_socks};
 use allod_core::{
+    computer::blocking,
     doctor::Check,
     failed_path::{FailedPath, tcp_addresses},
 };
@@ -17,7 +18,7 @@ use futures::future::join_all;
 use itertools::Itertools;
 use tokio::time::{sleep, timeout};
 
-use crate::Node;
+use crate::{Node, server::system_proxy};
 
 /// Long enough to try a proxy, and then both IP families.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(6);
@@ -42,6 +43,23 @@ pub(super) async fn load_settled_peers(node: &Node) -> Option<Vec<PeerView>> {
         }
         sleep(POLL_EVERY).await;
     }
+}
+
+/// Checks that the system's SOCKS proxy answers and is saved, if there is one.
+pub(super) async fn check_proxy(node: &Node) -> Option<Check> {
+    const NAME: &str = "proxy";
+    let home = node.home.clone();
+    if let Ok(Err(error)) = blocking(move || Ok(system_proxy::save(&home))).await {
+        let check = Check::problem(NAME, "doctor-proxy-unsaved");
+        return Some(check.with_text("detail", error.to_string()));
+    }
+
+    Some(match probe_socks(PROBE_TIMEOUT).await? {
+        Ok(address) => Check::passed(NAME, "doctor-proxy-ok").with_text("via", address),
+        Err(error) => Check::problem(NAME, "doctor-proxy-failed")
+            .with_text("cause", error.cause.as_str())
+            .with_text("via", error.via),
+    })
 }
 
 /// Tries the paths now, so that what is known about them is fresh.

@@ -55,6 +55,7 @@ impl fmt::Display for Event<'_> {
             }
             Event::MailboxOpened { .. } => f.write_str("mailbox opened"),
             Event::MailboxMissing { .. } => f.write_str("mailbox missing"),
+            Event::CaughtUp { .. } => f.write_str("caught up"),
             Event::CardsLost => f.write_str("cards lost"),
             Event::Closing => f.write_str("closing"),
         }

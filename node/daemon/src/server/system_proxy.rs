@@ -1,15 +1,24 @@
 //! Takes over the proxy variables of each command, since the daemon's own are those of the place
 //! where it was started.
+//!
+//! A SOCKS proxy is saved in the home, so that no later start goes around it. The file is not
+//! sealed, since it must count before anything connects. So it holds no login.
 
-use std::sync::Arc;
+use std::{
+    fs, io,
+    path::Path,
+    sync::{Arc, Mutex},
+};
 
 use allod_api::SYSTEM_PROXY_HEADER;
 use allod_app::server::PassphraseVerified;
 use allod_connect::{
     network,
-    system_proxy::{Variables, adopt},
+    system_proxy::{self, Variables, adopt},
 };
+use allod_core::computer::blocking;
 use allod_network::NetworkCommand;
+use allod_platform::{home, locked};
 use axum::{
     Router,
     extract::{Request, State},
@@ -19,7 +28,38 @@ use axum::{
 
 use crate::Node;
 
-/// Puts that in front of all routes. The check of the passphrase must wrap the result.
+/// The file in the home that names the SOCKS proxy.
+const FILE: &str = "proxy";
+
+/// Makes this process use the SOCKS proxy that is saved in a home, unless its own variables name
+/// another one or `none`. Call it before the first connection.
+pub fn recall(dir: &Path) {
+    match fs::read_to_string(dir.join(FILE)) {
+        Ok(saved) => system_proxy::recall(&saved),
+        // A file that can't be read may name one.
+        Err(_) if dir.join(FILE).is_file() => system_proxy::recall(""),
+        Err(_) => {}
+    }
+}
+
+/// Saves this process's SOCKS proxy in a home, or that it has none.
+///
+/// # Errors
+/// If the home can't be written.
+pub fn save(dir: &Path) -> io::Result<()> {
+    static SAVING: Mutex<()> = Mutex::new(());
+    let _guard = locked(&SAVING);
+
+    let file = dir.join(FILE);
+    match system_proxy::socks_to_save() {
+        Some(text) if fs::read_to_string(&file).is_ok_and(|saved| saved == text) => Ok(()),
+        Some(text) => home::replace_file(&file, text.as_bytes()),
+        None if file.is_file() => home::remove(&file).and_then(|()| home::sync_directory(dir)),
+        None => Ok(()),
+    }
+}
+
+/// Puts the adoption in front of all routes. The check of the passphrase must wrap the result.
 pub fn with_adoption(router: Router, node: Arc<Node>) -> Router {
     router.layer(middleware::from_fn_with_state(node, adopt_variables))
 }
@@ -41,6 +81,10 @@ async fn adopt_variables(
         network::note_change();
         // This fails only while the node stops.
         let _ = node.network.send(NetworkCommand::ProxyChanged).await;
+
+        // A full disk must not stop a revocation. `doctor` tries again, and reports a failure.
+        let dir = node.home.clone();
+        let _ = blocking(move || Ok(save(&dir))).await;
     }
     next.run(request).await
 }

@@ -161,6 +161,10 @@ allod_protocol::refusals! {
     SeveralPeers { records: Number, fits: Text } = "import-skip-several-peers";
     /// A row whose record is about somebody else.
     AboutOther { record: Text, about: Text } = "import-skip-about-other";
+    /// A row whose record, or a part of it, a customer had erased.
+    Erased { record: Text } = "import-skip-erasure";
+    /// A row with the number of a customer who was erased.
+    ErasedNumber { number: Text } = "import-skip-erasure-number";
     /// Rules, terms, companies or requests in a file that the user did not declare as their own.
     Reserved { kind: Text } = "import-skip-reserved";
     /// Records of the kind that computed answers have.

@@ -21,8 +21,8 @@ use allod_protocol::{
     },
     operations::import::{Plan, TagItems},
     step::command::{
-        self, AboutOtherView, Consent, HeldBackView, ImportCounts, ImportItem, ImportPage,
-        ImportProgress, ImportedView, PlannedRecord,
+        self, AboutOtherView, Consent, ErasedRowView, HeldBackView, ImportCounts, ImportItem,
+        ImportPage, ImportProgress, ImportedView, PlannedRecord,
     },
 };
 use futures::future::join;
@@ -48,6 +48,8 @@ pub struct ImportWriter {
     pub may_change_lent: bool,
     /// Whether Allod took the file from a collected folder by itself.
     pub is_collected: bool,
+    /// The records and customer numbers that come in although a customer had them erased.
+    pub allowed: Vec<String>,
 }
 
 impl ImportWriter {
@@ -69,7 +71,7 @@ impl ImportWriter {
         let superseded = (total_read - records.len()) as u64;
 
         let mut total = ImportedView {
-            progress: ImportProgress::new(self.import),
+            progress: ImportProgress::new(self.import).allowing(self.allowed.clone()),
             ..ImportedView::default()
         };
 
@@ -122,7 +124,11 @@ impl ImportWriter {
             brought: convert_all(total.listed_records),
             held_back: [convert_all(total.held_back), convert_all(&about_others)].concat(),
             held_back_more: total.held_back_more,
-            skipped: about_others.into_iter().map(skipped_about_other).collect(),
+            skipped: about_others
+                .into_iter()
+                .map(skipped_about_other)
+                .chain(total.erased_rows.into_iter().map(skipped_erased))
+                .collect(),
             ..ImportedJson::default()
         })
     }
@@ -180,6 +186,7 @@ impl ImportWriter {
             page.held_back_more,
         );
         total.about_others.extend(page.about_others);
+        total.erased_rows.extend(page.erased_rows);
         total.progress = page.progress;
         Ok(page.written_whole == page.counts.records)
     }
@@ -192,6 +199,18 @@ fn skipped_about_other(other: AboutOtherView) -> SkippedJson {
     super::skipped_json(Skipped {
         place: Position::RowOf(record.clone()),
         reason: Reason::AboutOther { record, about },
+    })
+}
+
+/// The reason for skipping a row that a customer had erased.
+fn skipped_erased(row: ErasedRowView) -> SkippedJson {
+    let record = row.record.to_string();
+    super::skipped_json(Skipped {
+        place: Position::RowOf(record.clone()),
+        reason: match row.number {
+            Some(number) => Reason::ErasedNumber { number },
+            None => Reason::Erased { record },
+        },
     })
 }
 

@@ -41,7 +41,10 @@ use allod_daemon::{
     driver::{Driver, ThreadExit},
     home_watch::HomeWatch,
     node::Shutdown,
-    server::socket::{self, ClientLimits, GatewayUrl, Socket},
+    server::{
+        socket::{self, ClientLimits, GatewayUrl, Socket},
+        system_proxy,
+    },
 };
 use allod_home::{
     clock::{self, Clock},
@@ -164,6 +167,9 @@ impl Daemon {
         }
 
         let home = lock_home(&dir).await?;
+        system_proxy::recall(&dir);
+        // A full disk must not stop the start. `doctor` tries again, and reports a failure.
+        let _ = system_proxy::save(&dir);
         relocation::finish_arrival(&home).await?;
         let gateway = if is_isolated {
             None

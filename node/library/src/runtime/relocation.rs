@@ -10,7 +10,7 @@ use allod_app::{
     relocation::{self, Device},
     server::{Api, Reply, Routes},
 };
-use allod_core::{failure::NodeRefusal, system::BoxFuture};
+use allod_core::{failure::NodeRefusal, relocation::copy::CarriedSettings, system::BoxFuture};
 use allod_crypto::ProtectionKind;
 use allod_daemon::HasNode;
 use allod_home::backup::backup_file_failure;
@@ -48,6 +48,10 @@ impl Device for Computer {
     fn has_words(&self) -> bool {
         // A computer's home is finished only after they were shown.
         true
+    }
+
+    fn carried_settings(&self, api: &Api) -> Reply<CarriedSettings> {
+        allod_home::relocation::carried_settings(api.home())
     }
 
     fn restart<'a>(&self, api: &'a Api) -> BoxFuture<'a, Reply<()>> {

@@ -46,6 +46,15 @@ impl SwarmLoop {
         }
     }
 
+    /// Ends all links, and tells the engine at once.
+    pub(super) fn close_all_links(&mut self) {
+        let peers: Vec<_> = self.swarm.connected_peers().copied().collect();
+        for peer in peers {
+            let _ = self.swarm.disconnect_peer_id(peer);
+            self.on_closed(peer);
+        }
+    }
+
     /// Records that a peer sent a message, which proves that its link is alive.
     pub(super) fn mark_alive(&mut self, peer: &PeerId) {
         if let Some(state) = self.links.by_peer_mut(peer) {

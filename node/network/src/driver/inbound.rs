@@ -17,7 +17,7 @@ use crate::{
     Channel, Exchange, NetworkEvent, Origin, RequestFailure, addresses,
     behaviour::BehaviourEvent,
     codec::Frame,
-    dialling::Established,
+    dialling::{Established, goes_around_proxy},
     exchanges::ExchangesEvent,
     fresh_keys,
     gossip::{FLOOD_SCORE, topic_number},
@@ -43,6 +43,15 @@ impl SwarmLoop {
                 // libp2p only reports a failed ping. The link must be closed so that the engine
                 // redials.
                 self.swarm.close_connection(ping.connection);
+            }
+            // The dial began before there was a SOCKS proxy.
+            SwarmEvent::ConnectionEstablished {
+                connection_id,
+                endpoint,
+                ..
+            } if endpoint.is_dialer() && goes_around_proxy(endpoint.get_remote_address()) => {
+                self.swarm.close_connection(connection_id);
+                self.on_dial_error(connection_id, &DialError::Aborted, Instant::now());
             }
             SwarmEvent::ConnectionEstablished {
                 peer_id,

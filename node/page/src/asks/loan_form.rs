@@ -40,6 +40,12 @@ const SHORTER_DAYS: i64 = 90;
 /// The value of the list of ends with which a person types a day of her own.
 const OTHER_DAY: &str = "day";
 
+/// The name of the list of leases, whose values are seconds.
+const LEASE: &str = "lease";
+/// The leases that are offered beside the one that an answer gets by itself.
+const LEASES_DAYS: [u64; 3] = [7, 30, 90];
+const DAY_S: u64 = 86_400;
+
 /// The name of the checkboxes. Each value is the selectors of one detail.
 const TICKED: &str = "lend";
 /// The name of the hidden fields that stand for the details which are lent if they are filled in.
@@ -64,6 +70,8 @@ pub struct Loan {
     /// `None` stands for what was asked, here and in `mode`.
     pub until: Option<Timestamp>,
     pub mode: Option<Mode>,
+    /// `None` if the form offers no choice.
+    pub lease_s: Option<u64>,
     /// The ids of the older loans that she ends with it.
     pub ending: Vec<String>,
 }
@@ -186,6 +194,7 @@ impl<'f> LoanForm<'f> {
             address,
             until,
             mode: self.chosen_mode(sent),
+            lease_s: sent.value(LEASE).parse().ok(),
             ending: OlderLoans::ticked(sent)
                 .into_iter()
                 .map(str::to_owned)
@@ -319,27 +328,30 @@ impl<'f> LoanForm<'f> {
 
     /// Renders a detail's checkbox, and fields for what it lacks. It starts ticked only if it is
     /// required and not sensitive, and if the person has typed, or will type, all that it would
-    /// lend. If she has none of it yet, typing takes the place of the tick.
+    /// lend. If she has none of a required detail yet, typing takes the place of the tick, for a
+    /// sensitive one too.
     fn render_detail(&self, index: usize, sent: Option<&FormData>) -> Html {
         let (group, is_required) = &self.groups[index];
         let selectors = group.selectors.join(" ");
         let is_address = is_own_address(&group.selectors);
         let missing = self.missing_fields(group);
+        let is_guessed = missing
+            .iter()
+            .any(|field| !self.similar_value(field).is_empty());
+        let is_typed_only =
+            *is_required && !is_guessed && group.value.is_empty() && self.is_all_missing(group);
         let fields = html! {
             @if is_address { (self.render_address(&group.selectors, sent)) }
             @for field in &missing {
                 @let typed = sent.map_or_else(|| self.similar_value(field), |sent| sent.value(field));
-                (Field::for_path(field, bdi(&selector_label(&locale(), field)), typed))
+                (Field::for_path(field, field_name(field, is_typed_only && group.is_sensitive()), typed))
             }
         };
 
         let has_fields = !fields.is_empty();
         let can_be_lent = has_fields || !group.value.is_empty();
-        let is_guessed = missing
-            .iter()
-            .any(|field| !self.similar_value(field).is_empty());
-        let is_expected = *is_required && can_be_lent && !is_guessed && !group.is_sensitive();
-        if is_expected && group.value.is_empty() && self.is_all_missing(group) {
+        let is_expected = *is_required && can_be_lent && !is_guessed;
+        if is_typed_only && has_fields {
             return html! { (fields) (hidden_field(IF_TYPED, &selectors)) };
         }
 
@@ -347,7 +359,7 @@ impl<'f> LoanForm<'f> {
             Some(sent) => [TICKED, IF_TYPED]
                 .iter()
                 .any(|name| sent.values(name).contains(&selectors.as_str())),
-            None => is_expected && !self.detail.may_be_impostor(),
+            None => is_expected && !group.is_sensitive() && !self.detail.may_be_impostor(),
         };
         let id = format!("thing{index}");
         let choice = Choice::checkbox(TICKED, &id, &selectors).checked(is_ticked);
@@ -374,6 +386,26 @@ impl<'f> LoanForm<'f> {
         }
     }
 
+    /// Renders the choice of a lease, of which `chosen` was sent. The preview of a code has none.
+    fn render_lease(&self, chosen: &str) -> Html {
+        let Some(default_s) = self.detail.answer_lease_s else {
+            return Html::default();
+        };
+        let others = LEASES_DAYS.into_iter().map(|days| days * DAY_S);
+        let offered = [default_s].into_iter().chain(others.filter(|other| *other != default_s));
+
+        let select = html! {
+            select #lease name=(LEASE) {
+                @for lease_s in offered {
+                    option value=(lease_s) selected[lease_s.to_string() == chosen] {
+                        (say_text(msg!("ask-lease-days", days = lease_s / DAY_S)))
+                    }
+                }
+            }
+        };
+        fact(html! { label for="lease" { (say("ask-lease")) } }, select)
+    }
+
     /// Renders what the loan is for, who else gets it, when it ends, and its terms.
     fn render_conditions(&self, sent: Option<&FormData>) -> Html {
         let ask = &self.detail.ask;
@@ -382,11 +414,16 @@ impl<'f> LoanForm<'f> {
         let benefit = ask.benefit.as_text();
         let has_optional = ask.selectors.iter().any(|asked| !asked.required);
 
+        // A lease that the company proposes is in plain sight, and her own default is folded away.
+        let lease = self.render_lease(typed(LEASE));
+        let is_proposed = ask.lease_s.is_some();
+
         let conditions = facts(html! {
             (purpose_fact(&ask.purpose))
             @if !reason.is_empty() { (fact("page-ask-their-reason", quote_stranger(reason))) }
             @if has_optional && !benefit.is_empty() { (fact("page-ask-benefit", quote_stranger(benefit))) }
             (recipients::passed_to_fact(&ask.recipients))
+            @if is_proposed { (lease) }
             (end_fact(offered_ends(ask), typed("until")))
         });
         let updates = match ask.mode.known() {
@@ -400,6 +437,7 @@ impl<'f> LoanForm<'f> {
         let lapses = lapse::line_for_lender(self.context, timestamp_of(&self.detail.lapses));
         let risks = html! {
             (footnote("page-ask-only-marked"))
+            @if !is_proposed && !lease.is_empty() { (facts(html! { (lease) })) }
             @if !lapses.is_empty() { p { (lapses) } }
             @if let Some(basic) = basic { (terms::basic_clauses(basic, &ask.recipients)) }
             p.hint { (help_link(Topic::Verified)) " · " (help_link(Topic::WhoSeesWhat)) }
@@ -488,6 +526,14 @@ pub fn render_namesake(namesake: Option<&NamesakeJson>) -> Html {
 /// The name of a detail that can be lent, with a tag if it is sensitive.
 pub fn detail_name(group: &FieldGroup) -> Html {
     html! { (bdi(&group.label)) @if group.is_sensitive() { " " (tag(Tone::Plain, "page-ask-sensitive")) } }
+}
+
+/// The label of a field that the person types. Without a checkbox above it, it has the tag itself.
+fn field_name(selector: &str, is_tagged: bool) -> Html {
+    html! {
+        (bdi(&selector_label(&locale(), selector)))
+        @if is_tagged { " " (tag(Tone::Plain, "page-ask-sensitive")) }
+    }
 }
 
 /// Quotes a company's sentence, which must not be able to end its own quotation.

@@ -7,11 +7,11 @@ mod results;
 mod table;
 mod undo;
 
-use std::sync::Mutex;
+use std::{mem, sync::Mutex};
 
 use allod_api::{
-    IMPORT_CONTRADICTS, ImportFile, ImportJson, ImportedJson, ListImports,
-    file_format::PhotoFormat, table::Understood,
+    IMPORT_CONTRADICTS, ImportFile, ImportJson, ImportedJson, ListImports, ListRights,
+    RequestDirection, RightWord, file_format::PhotoFormat, table::Understood,
 };
 use allod_client::{Body, ClientError};
 use allod_formats::{export::is_original, import::Member};
@@ -78,6 +78,8 @@ pub fn routes() -> Routes {
 #[derive(Default)]
 pub struct LastUpload {
     outcomes: Mutex<Vec<Outcome>>,
+    /// How many erasures the company had answered at that time.
+    erasure_count: Mutex<usize>,
 }
 
 /// A file and the result of importing it.
@@ -95,6 +97,8 @@ struct Outcome {
     list: Option<(Bytes, ImportFile)>,
     /// The same, if it contradicts known values and waits for a yes.
     contradicting: Option<(Bytes, ImportFile)>,
+    /// The same, if it has rows that a customer had erased.
+    with_erased: Option<(Bytes, ImportFile)>,
     /// The address of the form that adds it as a bill, if it is a photo or a PDF that showed none.
     bill_form: Option<String>,
 }
@@ -115,6 +119,7 @@ impl Outcome {
             table: None,
             list: None,
             contradicting: None,
+            with_erased: None,
             bill_form: None,
         }
     }
@@ -228,6 +233,7 @@ async fn import_upload(context: PageContext, form: Request) -> PageResult {
     let upload = Upload::read_and_import_mail(form, context.page.client())
         .await
         .map_err(|error| context.error_screen(&error))?;
+    forget_after_erasure(&context).await?;
     let outcomes = import_all(&context, upload)
         .await
         .map_err(|error| context.error_screen(&error))?;
@@ -366,7 +372,10 @@ async fn send(
     let answer = context.client.upload(request.clone(), body).await;
     let contradicts =
         matches!(&answer, Err(ClientError::Rejected(error)) if error.id == IMPORT_CONTRADICTS);
-    let contradicting = contradicts.then(|| (bytes.clone(), request));
+    let contradicting = contradicts.then(|| (bytes.clone(), request.clone()));
+    let mut skipped = answer.iter().flat_map(|answer| &answer.skipped);
+    let has_erased = skipped.any(|row| row.erased_name().is_some());
+    let with_erased = has_erased.then(|| (bytes.clone(), request));
 
     let (understood, read) = match answer {
         Ok(answer) if bytes.len() <= CORRECTED_MAX_BYTES => (answer.table.clone(), Ok(answer)),
@@ -385,37 +394,37 @@ async fn send(
     Ok(Outcome {
         table,
         contradicting,
+        with_erased,
         ..Outcome::new(name, read)
     })
 }
 
-/// Imports a file although it contradicts known values. The form names it, since another tab may
-/// have uploaded others.
+/// Imports a file again: although it contradicts known values, or with the erased row that `allow`
+/// names. The form names the file, since another tab may have uploaded others.
 async fn replace(context: PageContext, place: String, sent: FormData) -> PageResult {
     let outcomes = last_outcomes(&context);
     let place = place.parse().unwrap_or(usize::MAX);
     let outcome = outcomes
         .get(place)
         .filter(|outcome| outcome.name.trim() == sent.value("file"));
-    if let Some(Outcome {
-        name,
-        contradicting: Some((bytes, request)),
-        ..
-    }) = outcome.cloned()
-    {
-        let sending = send(
-            &context,
-            request.replace(true).import(import_of(&outcomes)),
-            name,
-            bytes,
-        );
-        table::keep(
-            &context,
-            place,
-            sending
-                .await
-                .map_err(|error| context.error_screen(&error))?,
-        );
+    let Some(outcome) = outcome.cloned() else {
+        return Ok(redirect("/import/done"));
+    };
+
+    let again = if sent.has("allow") {
+        let allowed = sent.values("allow");
+        let with_erased = outcome.with_erased;
+        with_erased.map(|(bytes, request)| (bytes, request.allow(allowed)))
+    } else {
+        let contradicting = outcome.contradicting;
+        contradicting.map(|(bytes, request)| (bytes, request.replace(true)))
+    };
+    if let Some((bytes, request)) = again {
+        let request = request.import(import_of(&outcomes));
+        let outcome = send(&context, request, outcome.name, bytes)
+            .await
+            .map_err(|error| context.error_screen(&error))?;
+        table::keep(&context, place, outcome);
     }
     Ok(redirect("/import/done"))
 }
@@ -431,6 +440,28 @@ fn file_names(import: &ImportJson) -> String {
         )),
         files => files.join(", "),
     }
+}
+
+/// Drops the results of the last upload if the company has answered an erasure since, because they
+/// may name that customer.
+async fn forget_after_erasure(context: &PageContext) -> Result<(), PageError> {
+    if !context.is_company() {
+        return Ok(());
+    }
+
+    let listing = ListRights::new().direction(RequestDirection::In);
+    let requests = context.list_all(listing).await?;
+    let count = requests
+        .iter()
+        .filter(|request| request.right == RightWord::Erase && request.answer.is_some())
+        .count();
+
+    let upload = context.page.screen_state::<LastUpload>();
+    let count_before = mem::replace(&mut *locked(&upload.erasure_count), count);
+    if count != count_before {
+        locked(&upload.outcomes).clear();
+    }
+    Ok(())
 }
 
 fn last_outcomes(context: &PageContext) -> Vec<Outcome> {

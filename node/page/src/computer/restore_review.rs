@@ -219,6 +219,9 @@ async fn show(context: PageContext) -> PageResult {
             (heading("review-title", "review-why"))
             (Notice::new(Icon::Warning, "review-erasures"))
         }
+        @for relay in &waiting.relays_with_old_codes {
+            (Notice::new(Icon::Warning, msg!("review-old-codes", relay = relay)))
+        }
         (sides(html! { (render_missing_secrets(&waiting.missing_secrets)) (main) }, progress))
     })
 }

@@ -372,6 +372,13 @@ impl PageContext {
         translated.unwrap_or_else(|| error.message.clone())
     }
 
+    /// The row by which a sheet says that taking back cancels the move, if Allod is moving.
+    pub async fn cancelled_move_row(&self) -> Result<Option<Row>, PageError> {
+        let status = self.call(allod_api::ShowStatus::new().brief(true)).await?;
+        let row = Row::new("relocation-cancels").badge(icon_badge(Tone::Ask, Icon::Warning));
+        Ok(status.moving.then_some(row))
+    }
+
     /// Returns why the node refused a form, to be shown beside it.
     ///
     /// # Errors

@@ -1,6 +1,6 @@
 //! Says when a loan lapses, on the lender's screens and on the company's.
 //!
-//! A loan that is kept up to date lapses if the company hears nothing from the lender for too long.
+//! A loan lapses if the company hears nothing from the lender for too long.
 //! It has not ended: it can be read again as soon as the two are in contact.
 
 use std::time::Duration;
@@ -13,7 +13,7 @@ use maud::{Html, html};
 
 use super::{context::PageContext, parts::*};
 
-/// How long before a lapse the company is warned. A computer that runs renews its seven days at
+/// How long before a lapse the company is warned. A computer that runs renews its leases at
 /// least twice a day, so only a silent customer comes this close.
 const COMPANY_WARNED_FOR: Duration = Duration::from_secs(3 * 86_400);
 

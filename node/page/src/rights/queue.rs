@@ -4,7 +4,8 @@ use std::collections::BTreeSet;
 
 use allod_api::{
     AnswerRight, ListRights, OutcomeWord, PreviewRight, RequestDirection, RequestJson,
-    RequestState, RightCorrectionJson, RightPreviewJson, RightWord, ShowRight, is_annex,
+    RequestState, RightCorrectionJson, RightPreviewJson, RightWord, ShowBackups, ShowRight,
+    is_annex,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -202,6 +203,7 @@ pub async fn show_request(
     let preview = load_preview(context, &request.request, typed).await?;
     let outcome = render_outcome(context, request).await?;
 
+    let needs_backup = needs_backup(context, request).await;
     let about = facts_card(request, &preview).to_html();
     let effects = html! { (outcome) (render_effects(request, &preview)) };
     let content = if is_open {
@@ -220,7 +222,25 @@ pub async fn show_request(
         (back_link(QUEUE, "label-requests"))
         (heading(topic(request), html! { (bdi(&who_text(request))) " " (StateLabel::of(request)) }))
         @if is_open && request.in_doubt { (Notice::warning(say_about("rights-in-doubt", &request.who))) }
+        @if needs_backup {
+            (Notice::new(Icon::Warning, "erasure-make-backup").link("/settings#copies", "page-place-settings"))
+        }
         (content)
+    })
+}
+
+/// Whether this is an erasure that no backup holds, and that none will hold by itself.
+async fn needs_backup(context: &PageContext, request: &RequestJson) -> bool {
+    let is_erasure = request.right == RightWord::Erase
+        && (request.state == RequestState::Answered || request.state == RequestState::Partly);
+    let answered_at = request.answer.as_ref().and_then(|answer| answer.at.known());
+    if !is_erasure || !context.is_owner() {
+        return false;
+    }
+
+    let backups = context.try_call(ShowBackups::new()).await;
+    backups.is_ok_and(|backups| {
+        backups.folder.is_none() && backups.last.is_some_and(|last| Some(last.0) < answered_at)
     })
 }
 

@@ -415,12 +415,20 @@ async fn ask_to_remove(context: PageContext, sent: FormData) -> PageResult {
     });
     let holders = holders.iter().map(|holding| holding.peer.as_str());
     let mut holders = Vec::from_iter(holders.filter(|peer| lent.may_cover(peer, path)));
-    if is_address || (name.is_empty() && kind == ADDRESS_KIND) {
-        holders = lent.address_holders(&format!("{kind}/{id}"));
+    let mut orders = Vec::new();
+    let address = format!("{kind}/{id}");
+    if kind == ADDRESS_KIND && (is_address || name.is_empty()) {
+        let ending = Vec::from_iter(lent.grants.iter().filter(|loan| loan.lends_saved_address(&address)));
+        holders = ending.iter().map(|loan| loan.peer.as_str()).collect();
+        holders.dedup();
+        orders.extend(ending.iter().filter_map(|loan| Some((&loan.peer, loan.order_name()?))));
+    } else if is_address {
+        holders = lent.address_holders(&address);
     }
 
     let effects = html! {
         @if !holders.is_empty() { (paragraph(say_about_peers("page-remove-told", &holders))) }
+        @for (peer, order) in orders { (paragraph(msg!("address-removal-order", peer, order))) }
         @if context.is_company() { (paragraph("page-remove-customers")) }
         (crate::devices::keeping(&context, path).await?)
         (context.section(Section::Removal).await?)

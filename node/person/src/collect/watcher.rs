@@ -582,6 +582,7 @@ impl<'a> FolderScan<'a> {
             dry_run,
             may_change_lent: false,
             is_collected: true,
+            allowed: Vec::new(),
         };
         let imported = match original {
             Some(original) => {

@@ -162,5 +162,6 @@ pub fn mail_writer(name: &str, import: Option<String>, dry_run: bool) -> Reply<I
         dry_run,
         may_change_lent: false,
         is_collected: false,
+        allowed: Vec::new(),
     })
 }

@@ -1,7 +1,7 @@
-//! The routes by which a company files its cards and deletes openings, and a scanner fetches a
-//! card.
+//! The routes by which a company files and withdraws its cards and deletes openings, and a scanner
+//! fetches a card.
 
-use allod_core::relay::json::{Opened, from_hex};
+use allod_core::relay::json::{MAILBOXES_PER_CALL_MAX, Opened, WithdrawCardsRequest, from_hex};
 use allod_protocol::{
     model::{limits::FILED_CARD_MAX_BYTES, relay::MailboxName},
     wire::card::{CardAddress, FiledCard},
@@ -11,16 +11,19 @@ use serde_json::json;
 
 use super::{BodyKind, MeteredBody, Server};
 use crate::{
+    limits::READ_MAX_BYTES,
     quota::ClientAddress,
     refusal::{Refusal, RequestResult},
     store::Caller,
 };
 
 impl Server {
-    /// Files the card in a body, for a caller who has shown the secret of `mailbox`.
+    /// Files the card in a body, for a caller who has shown the secret of `mailbox`. An older
+    /// company names no `counter`, and the first one that it shows counts.
     pub(super) async fn put_card(
         &self,
         mailbox: MailboxName,
+        counter: Option<MailboxName>,
         body: Incoming,
         caller: Caller,
     ) -> RequestResult<MeteredBody> {
@@ -30,12 +33,48 @@ impl Server {
             "The body is not a card that the key of its address has signed.",
         ))?;
 
+        let counter = counter.or(caller.counters.first().copied());
         let created = self
             .context
             .store
-            .write(move |ledger| ledger.file_card(mailbox, &caller, &filed.filing, body.as_ref()))
+            .write(move |ledger| {
+                ledger.file_card(mailbox, counter, &caller, &filed.filing, body.as_ref())
+            })
             .await?;
         self.json_body(&Opened { created }, from)
+    }
+
+    /// Withdraws the cards that a lost node has filed under the caller's counters.
+    pub(super) async fn withdraw_cards(
+        &self,
+        body: Incoming,
+        caller: Caller,
+    ) -> RequestResult<MeteredBody> {
+        const MALFORMED: Refusal =
+            Refusal::Malformed("The body is not a mailbox with names of codes.");
+
+        let from = caller.address;
+        let body = self.receive_body(body, READ_MAX_BYTES, from).await?;
+        let request: WithdrawCardsRequest =
+            serde_json::from_slice(&body.bytes).map_err(|_| MALFORMED)?;
+        if request.codes.len() > MAILBOXES_PER_CALL_MAX {
+            return Err(Refusal::TooLarge);
+        }
+        if caller.counters.is_empty() {
+            return Err(Refusal::Forbidden);
+        }
+        let kept = from_hex(&request.keep).map(MailboxName).ok_or(MALFORMED)?;
+        let codes: Option<Vec<[u8; 16]>> =
+            request.codes.iter().map(|name| from_hex(name)).collect();
+        let codes = codes.ok_or(MALFORMED)?;
+
+        let permit = self.read_slots.acquire(from).await?;
+        let writing = self.context.store.write(move |ledger| {
+            let _permit = permit;
+            ledger.withdraw_lost_cards(&caller.counters, kept, &codes)
+        });
+        writing.await?;
+        self.json_body(&json!({}), from)
     }
 
     /// Answers with one card that is filed under `KEY/NAME`. No limit of an address applies, since

@@ -95,8 +95,12 @@ impl Server {
                 self.delete_push(require_owner(name)?, from).await
             }
             (&Method::PUT, ("mailboxes", rest)) if let Some(name) = rest.strip_suffix("/card") => {
-                self.put_card(require_owner(name)?, body, caller()).await
+                let name = require_owner(name)?;
+                let counter = query_parameter(query, "counter").map(parse_mailbox_name);
+                self.put_card(name, counter.transpose()?, body, caller())
+                    .await
             }
+            (&Method::POST, ("cards", "withdraw")) => self.withdraw_cards(body, caller()).await,
             (&Method::GET, ("cards", address)) => self.get_card(address, from).await,
             (&Method::DELETE, ("mailboxes", rest))
                 if let Some((name, id)) = rest.split_once("/posts/") =>

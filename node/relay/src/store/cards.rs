@@ -2,6 +2,9 @@
 //!
 //! Anybody can fetch a card and file it again, so only the time in a filing decides what it
 //! replaces. A filing that needs no more room passes every limit, since it may withdraw a code.
+//!
+//! A restored company has lost the key that signs a withdrawal, but still has its counter. So each
+//! card remembers its counter, whose secret withdraws it too.
 
 use allod_platform::rng;
 use allod_protocol::{
@@ -27,6 +30,8 @@ enum CardKind {
     Sealed = 0,
     Full = 1,
     Withdrawn = 2,
+    /// Its counter has withdrawn it. The row has no body, and only keeps the card from returning.
+    Lost = 3,
 }
 
 impl CardKind {
@@ -57,7 +62,7 @@ struct StoredCard {
 impl StoredCard {
     /// Whether it stays in spite of this filing. Of two with the same time, a withdrawal wins.
     fn outranks(&self, filing: &Filing) -> bool {
-        let is_withdrawn = self.kind == CardKind::Withdrawn.to_sql();
+        let is_withdrawn = self.kind >= CardKind::Withdrawn.to_sql();
         let withdraws = filing.content == CardContent::Withdrawn;
         (self.issued, is_withdrawn) > (to_sql_millis(filing.issued), withdraws)
     }
@@ -65,10 +70,11 @@ impl StoredCard {
 
 impl Ledger {
     /// Files a card whose signature holds, and lets `mailbox` take openings. Returns whether that
-    /// mailbox did not take them before.
+    /// mailbox did not take them before. The secret of `counter` can withdraw the card.
     pub(crate) fn file_card(
         &mut self,
         mailbox: MailboxName,
+        counter: Option<MailboxName>,
         caller: &Caller,
         filing: &Filing,
         body: &[u8],
@@ -89,14 +95,50 @@ impl Ledger {
             outcome => outcome?,
         };
 
-        self.store_filing(account, filing, body)?;
+        // A repeat may be a stranger's, who must not become able to withdraw the card.
+        if self.store_filing(account, filing, body)? {
+            let CardAddress { key, name } = filing.address;
+            let counter = counter.map(|counter| counter.0);
+            let sql = "INSERT OR REPLACE INTO card_filers VALUES (?, ?, ?, ?, ?)";
+            self.execute(sql, params![key, name, filing.shard, counter, mailbox.0])?;
+        }
         Ok(is_new)
+    }
+
+    /// Withdraws the cards of these counters that were filed with another mailbox than `kept`. A
+    /// later filing replaces a withdrawn card as usual.
+    ///
+    /// The counter of a card from format 4 is not known, so the name of its code is enough. A
+    /// company that runs has replaced such a card within an hour.
+    pub(crate) fn withdraw_lost_cards(
+        &self,
+        counters: &[MailboxName],
+        kept: MailboxName,
+        codes: &[[u8; 16]],
+    ) -> RequestResult<()> {
+        let lost = CardKind::Lost.to_sql();
+        let withdrawn = CardKind::Withdrawn.to_sql();
+        for counter in counters {
+            let sql =
+                "UPDATE cards SET kind = ?, body = x'' WHERE kind < ? AND (key, name, shard) IN
+                (SELECT key, name, shard FROM card_filers WHERE counter = ? AND mailbox != ?)";
+            self.execute(sql, params![lost, withdrawn, counter.0, kept.0])?;
+        }
+
+        for name in codes {
+            let sql = "UPDATE cards SET kind = ?, body = x'' WHERE kind < ? AND name = ? AND NOT EXISTS
+                (SELECT 1 FROM card_filers AS filer
+                WHERE filer.key = cards.key AND filer.name = cards.name AND filer.shard = cards.shard)";
+            self.execute(sql, params![lost, withdrawn, name])?;
+        }
+        Ok(())
     }
 
     /// Chooses the filing that a scanner gets. Shards that have fallen silent are passed over, and
     /// the others share the new customers.
     pub(crate) fn choose_card(&self, address: CardAddress) -> RequestResult<Vec<u8>> {
-        let stored = self.load_cards(address)?;
+        let mut stored = self.load_cards(address)?;
+        stored.retain(|card| card.kind != CardKind::Lost.to_sql());
         let Some(newest) = stored.first() else {
             return Err(Refusal::NotFound("No card is filed at this address."));
         };
@@ -116,13 +158,13 @@ impl Ledger {
             .ok_or(Refusal::Fault(None))
     }
 
-    /// Replaces the filing of the same shard.
+    /// Replaces the filing of the same shard. Returns `false` if that has the same bytes.
     fn store_filing(
         &mut self,
         account: ClientAddress,
         filing: &Filing,
         body: &[u8],
-    ) -> RequestResult<()> {
+    ) -> RequestResult<bool> {
         let kind = CardKind::of(&filing.content);
         let stored = self.load_cards(filing.address)?;
         let mut replaced = stored.iter().find(|card| card.shard == filing.shard);
@@ -132,7 +174,7 @@ impl Ledger {
             }
             let sql = "SELECT count(*) FROM cards WHERE rowid = ? AND body = ?";
             if self.query_number(sql, params![replaced.row, body])? > 0 {
-                return Ok(());
+                return Ok(false);
             }
         }
 
@@ -174,7 +216,7 @@ impl Ledger {
             "INSERT OR REPLACE INTO cards VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
             row,
         )?;
-        Ok(())
+        Ok(true)
     }
 
     /// Counts a filing against the relay's size and its sender's daily limits.
@@ -219,7 +261,7 @@ impl Ledger {
     /// meanwhile. A company that runs files them again.
     pub(super) fn shorten_restored_cards(&self) -> RequestResult<()> {
         let until = to_sql_millis(self.now().after(RESTORED_CARD_LIFE));
-        let sql = "UPDATE cards SET until = ?1 WHERE until > ?1 AND kind != ?2";
+        let sql = "UPDATE cards SET until = ?1 WHERE until > ?1 AND kind < ?2";
         self.execute(sql, [until, CardKind::Withdrawn.to_sql()])?;
         Ok(())
     }

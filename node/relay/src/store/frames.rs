@@ -12,7 +12,7 @@ use allod_protocol::model::{relay::MailboxName, time::Timestamp};
 use crate::{
     limits::{
         FRAME_BYTES, FRAME_LIFE, MAILBOX_BYTES, RESERVE_FRAME_BYTES, SENDER_FRAME_BYTES,
-        SENDER_FRAMES, weight,
+        SENDER_FRAMES, SENDER_SAFE_FRAME_BYTES, weight,
     },
     quota::{ClientAddress, Pool, Share},
     refusal::RequestResult,
@@ -80,7 +80,10 @@ impl Frames {
             }
         }
 
-        MAILBOX_BYTES.check_total(mailbox_weight + new_weight)?;
+        // Two senders can fill a mailbox, so one that holds little has room beyond that.
+        let is_modest = sender_weight + new_weight <= SENDER_SAFE_FRAME_BYTES;
+        let extra_room = if is_modest { MAILBOX_BYTES.max } else { 0 };
+        MAILBOX_BYTES.check_total((mailbox_weight + new_weight).saturating_sub(extra_room))?;
         SENDER_FRAMES.check_total(sender_frames + 1)?;
         SENDER_FRAME_BYTES.check_total(sender_weight + new_weight)
     }

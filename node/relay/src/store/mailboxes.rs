@@ -12,7 +12,7 @@ use super::ledger::{Ledger, registered_name, to_sql_millis};
 use crate::{
     limits::{
         CHOICE_LIFE, MAILBOX_BYTES, QUOTE_GRACE, QUOTES_A_MAILBOX, QUOTES_A_QUOTE_REQUEST,
-        RELAYED_GRACE_BYTES, RELAYED_LIFE, SLOTS_A_MAILBOX, weight,
+        RELAYED_GRACE_BYTES, SLOTS_A_MAILBOX, post_life, weight,
     },
     notice::seller_claim,
     quota::ClientAddress,
@@ -141,7 +141,7 @@ impl Ledger {
         let (kind, slot, until) = match post {
             Post::Quote(quote) => (MessageKind::Quote, id, self.quote_expiry(to, quote)?),
             Post::Choice(_) => (MessageKind::Choice, id, now.after(CHOICE_LIFE)),
-            Post::Relayed { slot, .. } => (MessageKind::Relayed, *slot, now.after(RELAYED_LIFE)),
+            Post::Relayed { slot, .. } => (MessageKind::Relayed, *slot, now.after(post_life(body))),
             _ => return Err(Refusal::Malformed("This message is for a board.")),
         };
         if kind != MessageKind::Quote {

@@ -18,7 +18,7 @@ use super::{
 use crate::{
     limits::{
         Allowance, OPENINGS_A_MAILBOX, OVERFLOW_OPENINGS_A_NETWORK, RELAYED_GRACE_BYTES,
-        RELAYED_LIFE, SENDER_SAFE_SLOTS, WEIGHT_MIN_BYTES, weight,
+        SENDER_SAFE_SLOTS, WEIGHT_MIN_BYTES, post_life, weight,
     },
     quota::ClientAddress,
     refusal::{Refusal, RequestResult},
@@ -225,7 +225,7 @@ impl Ledger {
             kind.to_sql(),
             slot,
             weight,
-            to_sql_millis(self.now().after(RELAYED_LIFE)),
+            to_sql_millis(self.now().after(post_life(body))),
             body
         ];
         self.execute(

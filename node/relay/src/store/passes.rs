@@ -24,7 +24,7 @@ use super::{
     mailboxes::MessageKind,
 };
 use crate::{
-    limits::{DAY, PASS_ROWS_A_MAILBOX, RECALL_POST_MAX_BYTES, RELAYED_LIFE, weight},
+    limits::{DAY, PASS_ROWS_A_MAILBOX, RECALL_POST_MAX_BYTES, post_life, weight},
     quota::ClientAddress,
     refusal::{Refusal, RequestResult},
 };
@@ -203,7 +203,7 @@ impl Ledger {
             MessageKind::Recall.to_sql(),
             pass.digest(slot),
             weight(body).cast_signed(),
-            to_sql_millis(now.after(RELAYED_LIFE)),
+            to_sql_millis(now.after(post_life(body))),
             body
         ];
         let sql = "INSERT OR REPLACE INTO messages VALUES (?, ?, ?, ?, ?, NULL, ?, ?, ?)";

@@ -221,6 +221,19 @@ CREATE TABLE cards (
     UNIQUE (key, name, shard)
 );
 CREATE INDEX cards_by_until ON cards (until);
+CREATE INDEX cards_by_name ON cards (name);
+
+-- The counter that may withdraw a card, and the mailbox with which it was filed. A card from format 4 has no row.
+CREATE TABLE card_filers (
+    key BLOB,
+    name BLOB,
+    shard INTEGER,
+    counter BLOB,
+    mailbox BLOB NOT NULL,
+    PRIMARY KEY (key, name, shard),
+    FOREIGN KEY (key, name, shard) REFERENCES cards (key, name, shard) ON DELETE CASCADE
+) WITHOUT ROWID;
+CREATE INDEX card_filers_by_counter ON card_filers (counter);
 
 -- The mailboxes that take openings. `customers` is their owner's allowance, which also holds while it is away.
 CREATE TABLE opening_mailboxes (

@@ -6,7 +6,11 @@ mod passes;
 
 use std::{sync::Arc, time::Duration};
 
-use allod_protocol::{model::relay::MailboxName, peer::domain::CheckResult, wire::post::Post};
+use allod_protocol::{
+    model::{limits::RELAYED_SMALL_BYTES, relay::MailboxName},
+    peer::domain::CheckResult,
+    wire::post::Post,
+};
 use data_encoding::HEXLOWER;
 use tempfile::TempDir;
 
@@ -447,7 +451,7 @@ fn a_read_looks_at_no_quiet_mailbox() {
 }
 
 #[test]
-fn a_quiet_mailbox_lasts_while_its_reader_reads_and_ninety_days_more() {
+fn a_quiet_mailbox_lasts_while_its_reader_reads_and_91_days_more() {
     let (world, mut ledger, _home) = ledger();
     let mut after = read_on(&mut ledger, None, &[MAILBOX]);
     for _ in 0..200 {
@@ -456,11 +460,54 @@ fn a_quiet_mailbox_lasts_while_its_reader_reads_and_ninety_days_more() {
         ledger.remove_expired().unwrap();
     }
 
-    world.pass(90 * DAY);
+    world.pass(91 * DAY);
     ledger.remove_expired().unwrap();
     assert_eq!(ledger.require_mailbox(MAILBOX), Ok(()));
     assert_eq!(ledger.readers.common_room.in_use(), 0);
     world.pass(31 * DAY);
     ledger.remove_expired().unwrap();
     assert!(ledger.require_mailbox(MAILBOX).is_err());
+}
+
+#[test]
+fn two_addresses_that_fill_a_mailbox_with_frames_keep_no_call_out() {
+    let (_, mut ledger, _home) = ledger();
+    let mut frame = |address: u32, size_bytes: usize| {
+        let caller = ClientAddress::V4(address).into();
+        ledger.post_frame(MAILBOX, &caller, None, ([0; 16], vec![0; size_bytes]))
+    };
+    for address in [1, 2] {
+        for size_bytes in [1 << 20, 64 << 10, SHORT_FRAME_BYTES, 1] {
+            while frame(address, size_bytes).is_ok() {}
+        }
+    }
+
+    // Each further address has room for a call, until the mailbox has twice its size.
+    for address in 3..67 {
+        for _ in 0..16 {
+            frame(address, SHORT_FRAME_BYTES).unwrap();
+        }
+        assert_eq!(frame(address, 1), Err(Refusal::Limit("mailbox_bytes")));
+    }
+    assert_eq!(frame(67, 1), Err(Refusal::Limit("mailbox_bytes")));
+}
+
+#[test]
+fn a_small_message_and_its_unread_mailbox_outlive_the_longest_lease() {
+    let (world, mut ledger, _home) = ledger();
+    let count = |ledger: &mut Ledger| {
+        ledger.remove_expired().unwrap();
+        ledger.storage_stats().unwrap().messages
+    };
+    let largest = RELAYED_SMALL_BYTES - relayed(0, b"").len();
+    post(&mut ledger, ONE, &relayed(0, &vec![0; largest])).unwrap();
+    post(&mut ledger, ONE, &relayed(1, &vec![0; largest + 1])).unwrap();
+
+    world.pass(30 * DAY);
+    assert_eq!(count(&mut ledger), 1);
+    world.pass(61 * DAY - Duration::from_secs(1));
+    assert_eq!(count(&mut ledger), 1);
+    world.pass(Duration::from_secs(1));
+    assert_eq!(count(&mut ledger), 0);
+    assert_eq!(ledger.require_mailbox(MAILBOX), Ok(()));
 }

@@ -11,6 +11,8 @@ use crate::error::RelayError;
 
 /// The database's name in format 1.
 const FORMER_FILE: &str = "market.sqlite";
+/// The format of the version that began an empty database beside the former one.
+const FORMAT_BESIDE_FORMER: i64 = 4;
 
 /// The database of a home that has to be upgraded or renamed, with its steps.
 pub(crate) struct PendingUpgrade {
@@ -81,7 +83,7 @@ fn open(path: &Path) -> rusqlite::Result<Option<(Connection, i64)>> {
 fn is_in_use(dir: &Path) -> rusqlite::Result<bool> {
     let sql = "SELECT EXISTS (SELECT 1 FROM mailboxes) OR EXISTS (SELECT 1 FROM backups)";
     match open(&dir.join(FILE))? {
-        Some((db, FORMAT)) => db.query_row(sql, [], |row| row.get(0)),
+        Some((db, FORMAT_BESIDE_FORMER)) => db.query_row(sql, [], |row| row.get(0)),
         other => Ok(other.is_some()),
     }
 }

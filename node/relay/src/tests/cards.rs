@@ -4,10 +4,14 @@ use allod_core::{
     computer::COMPUTER,
     relay::{
         client::{RelayClient, RelayError},
+        credentials::Credentials,
         json::ProblemCode,
     },
 };
-use allod_protocol::wire::{card::CardContent, post::Post};
+use allod_protocol::wire::{
+    card::{CardContent, Filing},
+    post::Post,
+};
 
 use super::{
     posts::{filing, frame, opening, relayed, secret, signed},
@@ -38,24 +42,24 @@ async fn a_card_is_served_as_it_was_filed_also_after_a_restart_and_an_older_one_
 
     let mailbox = secret(0);
     assert!(
-        shop.file_card(&mailbox, signed(&older))
+        shop.file_card(&mailbox, None, signed(&older))
             .await
             .unwrap()
             .created
     );
     assert!(
         !shop
-            .file_card(&mailbox, signed(&newer))
+            .file_card(&mailbox, None, signed(&newer))
             .await
             .unwrap()
             .created
     );
-    let replayed = shop.file_card(&secret(1), signed(&older)).await;
+    let replayed = shop.file_card(&secret(1), None, signed(&older)).await;
     assert_eq!(code_of(replayed), Some(ProblemCode::Over));
 
     let mut forged = signed(&filing(0, 2, CardContent::Withdrawn));
     *forged.last_mut().unwrap() ^= 1;
-    let forged = shop.file_card(&mailbox, forged).await;
+    let forged = shop.file_card(&mailbox, None, forged).await;
     assert_eq!(code_of(forged), Some(ProblemCode::Malformed));
     let put = format!("PUT mailboxes/{}/card", name(&mailbox));
     let by_stranger = relay
@@ -85,7 +89,7 @@ async fn only_a_cards_mailbox_takes_openings_and_its_owner_deletes_exactly_the_o
     );
 
     let card = signed(&filing(0, 0, CardContent::Full));
-    shop.file_card(&mailbox, card).await.unwrap();
+    shop.file_card(&mailbox, None, card).await.unwrap();
     for other in [relayed(0, b"a"), frame(b"a")] {
         assert_eq!(
             relay.post(&mailbox, &other, HOME).await,
@@ -146,4 +150,42 @@ async fn a_scanners_calls_carry_no_header_for_which_a_browser_would_send_a_prefl
         }
     };
     tokio::join!(calling, listening);
+}
+
+#[tokio::test]
+async fn only_the_counter_that_a_filing_names_or_else_shows_withdraws_its_card() {
+    let relay = Arc::<World>::default().relay("one").await;
+    let with_counters = |numbers: &[_]| {
+        client(&relay).with_credentials(Credentials {
+            counters: numbers.iter().copied().map(secret).collect(),
+            passes: Vec::new(),
+        })
+    };
+    let is_served = async |filing: &Filing| {
+        let fetched = client(&relay).fetch_card(filing.address).await;
+        fetched.unwrap().is_some()
+    };
+    let [former, present] = [1, 2];
+    let [named, shown] = [0, 1].map(|code| filing(code, 0, CardContent::Sealed(vec![0])));
+    let counter = Some(secret(present).name());
+    let shop = with_counters(&[former, present]);
+    shop.file_card(&secret(0), counter, signed(&named))
+        .await
+        .unwrap();
+    let older_shop = with_counters(&[present]);
+    older_shop
+        .file_card(&secret(0), None, signed(&shown))
+        .await
+        .unwrap();
+
+    let kept = secret(3).name();
+    let codes = [named.address.name, shown.address.name];
+    let by_stranger = client(&relay).withdraw_cards(kept, &codes).await;
+    assert_eq!(code_of(by_stranger), Some(ProblemCode::Forbidden));
+    let thief = with_counters(&[former]);
+    thief.withdraw_cards(kept, &codes).await.unwrap();
+    assert!(is_served(&named).await && is_served(&shown).await);
+
+    shop.withdraw_cards(kept, &[]).await.unwrap();
+    assert!(!is_served(&named).await && !is_served(&shown).await);
 }

@@ -156,7 +156,7 @@ async fn a_relayed_message_replaces_its_slot_and_a_repeat_changes_nothing() {
 }
 
 #[tokio::test]
-async fn each_kind_lives_its_time_and_an_unread_mailbox_ninety_days() {
+async fn each_kind_lives_its_time_and_an_unread_mailbox_91_days() {
     let (world, relay, mine) = with_a_mailbox().await;
     relay.open(&secret(1), HOME).await.unwrap();
     for post in [frame(b"x"), choice(1), choice(2), relayed(1, b"a")] {
@@ -170,9 +170,11 @@ async fn each_kind_lives_its_time_and_an_unread_mailbox_ninety_days() {
     world.pass(2_000 * SECOND);
     assert_eq!(relay.read(&mine, "").await.0, [choice(2), relayed(1, b"a")]);
 
-    world.pass(30 * DAY);
+    world.pass(90 * DAY);
+    assert_eq!(relay.read(&mine, "").await.0, [relayed(1, b"a")]);
+    world.pass(DAY);
     assert!(relay.read(&mine, "").await.0.is_empty());
-    world.pass(61 * DAY);
+    world.pass(DAY);
     until("the mailbox's end", async || {
         relay.post(&secret(1), &frame(b"x"), HOME).await == refused("not_found")
     })

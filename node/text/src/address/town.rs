@@ -5,18 +5,32 @@ use std::fmt;
 
 use super::{Address, Line};
 
+/// Where a postcode names a town or a district: the countries, and how many digits it has. Only
+/// these are passed on whole.
+const SAFE: [(&str, usize); 5] = [
+    ("FO IS", 3),
+    ("AT AU BE BG CH CY GL HU LI LV NO NZ PH SI TN ZA", 4),
+    ("CZ DE DZ ES FI GR HR IT MA MX MY RS SK SM TH TR UA VA", 5),
+    ("BL FR GF GP MC MF MQ NC PF PM RE WF YT", 5),
+    ("CN IN RU", 6),
+];
+
 /// Where a postcode names a street or a house: the countries, how many of its first letters and
 /// digits stay, and what takes the place of the rest. The result has the form that shops check.
-const BLURRED: [(&str, usize, &str); 18] = [
+const BLURRED: [(&str, usize, &str); 22] = [
+    ("AD", 3, "00"),
     ("AR", 5, "ZZZ"),
     ("BR", 5, "-000"),
     ("CA", 3, " 0Z0"),
     ("CL", 3, "0000"),
+    ("EE", 3, "00"),
     ("IE", 3, " 0000"),
     ("IL", 2, "00000"),
     ("IR", 5, "-00000"),
     ("JP", 3, "-0000"),
     ("KR", 3, "00"),
+    ("LT", 2, "000"),
+    ("LU", 2, "00"),
     ("MT", 3, " 0000"),
     ("NL", 4, " ZZ"),
     ("PT", 4, "-000"),
@@ -63,11 +77,17 @@ impl fmt::Display for Town {
     }
 }
 
-/// A postcode without the part that names a street. It is empty if its form leaves that in doubt.
+/// A postcode without the part that names a street. It is empty if its country is not listed, or if
+/// its form leaves that part in doubt.
 fn blur(country: &str, postcode: &str) -> String {
     let is_listed = |countries: &str| countries.split(' ').any(|listed| listed == country);
     let upper = postcode.to_ascii_uppercase();
-    let bare = upper.strip_prefix(&format!("{country}-")).unwrap_or(&upper);
+    // The letters of `NL-1012 JS` or `L-1728` name the country again.
+    let is_letter = |text: &str| matches!(text.as_bytes(), [b'A'..=b'Z']);
+    let bare = match upper.split_once('-') {
+        Some((prefix, rest)) if prefix == country || is_letter(prefix) => rest,
+        _ => &upper,
+    };
     let compact: String = bare.chars().filter(char::is_ascii_alphanumeric).collect();
     if compact.len() > 10 {
         return String::new();
@@ -90,13 +110,17 @@ fn blur(country: &str, postcode: &str) -> String {
         return format!("{}-{}00", &compact[..2], &compact[2..3]);
     }
 
-    // Without a country, six digits may be those of a house in Singapore.
     let is_number = compact.bytes().all(|byte| byte.is_ascii_digit());
-    let is_coarse = match country {
-        "" => is_number && compact.len() <= 5,
-        _ => compact.len() <= 6,
-    };
-    if is_coarse && postcode.is_ascii() {
+    if country == "DK" && is_number && compact.len() == 4 {
+        // Those of central Copenhagen and Frederiksberg begin with 1, and each names a street.
+        let kept = if compact.starts_with('1') { 2 } else { 4 };
+        return format!("{:0<4}", &compact[..kept]);
+    }
+
+    let is_safe = SAFE
+        .iter()
+        .any(|(countries, digits)| is_listed(countries) && compact.len() == *digits);
+    if is_safe && is_number && postcode.is_ascii() {
         postcode.to_owned()
     } else {
         String::new()
@@ -130,7 +154,16 @@ mod tests {
             ("IL", "9195015", "9100000"),
             ("AR", "C1425DKB", "C1425ZZZ"),
             ("PL", "00-950", "00-900"),
-            ("", "69002", "69002"),
+            ("LU", "1728", "1700"),
+            ("Luxembourg", "L-1728", "1700"),
+            ("LT", "LT-01108", "01000"),
+            ("DK", "1256", "1200"),
+            ("DK", "8000", "8000"),
+            ("CZ", "110 00", "110 00"),
+            ("BM", "HM 12", ""),
+            ("FR", "3 rue", ""),
+            ("", "1728", ""),
+            ("", "69002", ""),
             ("", "BS1 4DJ", ""),
             ("Atlantis", "238823", ""),
             ("FR", "12 rue Mercière", ""),

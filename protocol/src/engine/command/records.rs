@@ -328,6 +328,33 @@ impl EngineState {
         Ok(())
     }
 
+    /// Revokes those of these saved addresses that have no line left, in every mode. Returns the
+    /// peers that held one.
+    fn revoke_removed_addresses(
+        &mut self,
+        tx: &mut Tx<'_>,
+        addresses: Vec<RecordPath>,
+    ) -> StepResult<BTreeSet<RelationshipId>> {
+        let removed = lent_address::find_removed(tx, addresses)?;
+        let mut holders = BTreeSet::new();
+        if removed.is_empty() {
+            return Ok(holders);
+        }
+
+        for listed in Grant::load_all(tx)? {
+            if lent_address::lost_indexes(&listed, &removed).is_empty() {
+                continue;
+            }
+            // Revoking an earlier grant may have delivered under this one.
+            let holder = Relationship::load(tx, listed.relationship)?;
+            let mut grant = Grant::find(tx, holder.id, listed.id)?.unwrap_or(listed);
+            self.revoke_removed_address(tx, &holder, &mut grant, &removed)?;
+            holders.insert(holder.id);
+        }
+        lent_address::detach_removed(tx, &removed)?;
+        Ok(holders)
+    }
+
     /// Stops delivering removed fields, notifies their holders, and schedules the key rotations
     /// that make the store's old bytes of them unreadable. Returns one pending delivery for each
     /// holder.
@@ -392,9 +419,13 @@ impl EngineState {
             }
         }
 
-        lent_address::detach_removed(tx, &addresses)?;
+        let holders = self.revoke_removed_addresses(tx, addresses)?;
         self.expedite_marked(tx, &marked)?;
-        let deliveries = self.deliver_marked(tx, marked)?;
+        let mut deliveries = self.deliver_marked(tx, marked)?;
+        deliveries.retain(|delivery| !holders.contains(&delivery.relationship));
+        for holder in holders {
+            deliveries.push(self.revocation_delivery(tx, &Relationship::load(tx, holder)?)?);
+        }
 
         // Delivered payloads must become unreadable too: old bytes of the log's rows hold the chain
         // values that open them. A large company has too many grants to look for those, so its

@@ -14,17 +14,18 @@ use crate::{
         id::GrantId,
         limits::SELECTORS_MAX,
         lookup::{Lookup, PeerLookup},
-        path::Selector,
+        path::{RecordPath, Selector},
         postal,
         refusal::Refusal,
         time::Timestamp,
     },
+    operations::view,
     peer::{backlog::Backlog, case::Case, log, relationship::Relationship, subject, watch_event},
     sharing::{
         delivery, give_back,
         grant::{Ended, Grant},
         holding::drop_all,
-        recalls,
+        lent_address, recalls,
         recalls::Recalls,
         recipients,
         revocation::{find_overlapping, revoke},
@@ -158,6 +159,29 @@ impl EngineState {
         Ok(())
     }
 
+    /// Revokes what a grant of ours lends of a saved address that was removed. `removed` are the
+    /// records that this step has emptied.
+    pub(in crate::engine) fn revoke_removed_address(
+        &mut self,
+        tx: &mut Tx<'_>,
+        holder: &Relationship,
+        grant: &mut Grant,
+        removed: &[RecordPath],
+    ) -> StepResult<()> {
+        let indexes = lent_address::lost_indexes(grant, removed);
+        if indexes.is_empty() {
+            return Ok(());
+        }
+
+        revoke(tx, holder, grant, &indexes)?;
+        // Cells of other selectors that shared a withdrawn payload are resent.
+        if self.sessions.is_connected(holder.id) {
+            self.deliver_all_due(tx, holder)?;
+        }
+        self.schedule_head_renewal(tx, holder)?;
+        self.expedite_delivery(tx, holder)
+    }
+
     /// Revokes these selectors in all grants to a peer, or everything if there are none. A line of
     /// an address takes the other lines with it.
     pub(super) fn revoke_peer(
@@ -265,6 +289,8 @@ impl EngineState {
         relationship: &Relationship,
         mut revoked: Vec<(Grant, RevokedGrant)>,
     ) -> StepResult<()> {
+        self.refuse_revocation_if_retired()?;
+
         let mut sources = Vec::new();
         for (grant, revocation) in &revoked {
             sources.extend(
@@ -277,9 +303,16 @@ impl EngineState {
         let ends_only_orders = revoked.iter().all(|(grant, _)| grant.parcel.is_some());
         let still_lent = find_overlapping(tx, relationship.id, &sources, ends_only_orders)?;
 
+        let mut open_orders = Vec::new();
+        if revoked.iter().any(|(grant, _)| grant.parcel.is_some()) {
+            let open = Grant::load_open_with(tx, relationship.id)?;
+            let lending = open.iter().filter(|grant| grant.is_lending(tx.wall()));
+            open_orders.extend(lending.filter_map(Grant::order_name));
+        }
+
         // Another copy of this home may have lent for longer, or may renew the lease.
         let may_hold_unlisted = recalls::may_lack_grants(tx, relationship)?;
-        let lease_until = if may_hold_unlisted {
+        let lease_until = if view::may_be_renewed_elsewhere(tx, relationship)? {
             None
         } else {
             self.last_lease_end(tx, relationship, &revoked)?
@@ -317,11 +350,11 @@ impl EngineState {
                 .map(|(_, revocation)| revocation)
                 .collect(),
             still_lent,
+            open_orders,
             purge: PurgeState::Awaited,
             lease_until,
             downloaded,
             may_hold_unlisted,
-            moving: self.is_retired,
         });
         let deliveries = vec![self.revocation_delivery(tx, relationship)?];
         self.replies
@@ -353,15 +386,19 @@ impl EngineState {
 
     /// Describes the delivery that the reply to a revocation waits for. That is the acknowledgement
     /// of our newest entry and, while a recall is unconfirmed, also the recall's post or receipt.
-    fn revocation_delivery(&self, tx: &Tx<'_>, peer: &Relationship) -> StepResult<PendingDelivery> {
+    pub(super) fn revocation_delivery(
+        &self,
+        tx: &Tx<'_>,
+        peer: &Relationship,
+    ) -> StepResult<PendingDelivery> {
         let mut delivery = self.newest_entry_delivery(tx, peer)?;
         if !recalls::has_unconfirmed(tx, peer)? {
             return Ok(delivery);
         }
 
-        if self.is_retired || recalls::may_lack_grants(tx, peer)? {
-            // A retired home sends no log. Nor does the log say anything of the grants that another
-            // copy of this home made, and its newest entry may be acknowledged already.
+        if recalls::may_lack_grants(tx, peer)? {
+            // The log says nothing of the grants that another copy of this home made, and its
+            // newest entry may be acknowledged already.
             delivery.sequence = None;
             delivery.post_stage = PostStage::Skipped;
         }
@@ -380,7 +417,7 @@ impl EngineState {
             } else {
                 PostStage::Skipped
             },
-            awaits_receipt: self.is_retired || (relies_on_recall && !is_away),
+            awaits_receipt: relies_on_recall && !is_away,
         });
         Ok(delivery)
     }

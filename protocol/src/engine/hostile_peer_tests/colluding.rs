@@ -131,6 +131,7 @@ fn asks_of_two_peers_with_one_id_are_both_shown_and_answered_apart() {
         only: Vec::new(),
         until: None,
         mode: None,
+        lease: None,
         terms: None,
         address: None,
     })

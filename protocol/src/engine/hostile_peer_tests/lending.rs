@@ -820,6 +820,7 @@ fn nobody_lends_for_a_purpose_that_is_none() {
         only: Vec::new(),
         until: None,
         mode: None,
+        lease: None,
         terms: None,
         address: None,
     };

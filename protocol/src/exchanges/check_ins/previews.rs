@@ -67,6 +67,7 @@ pub(super) fn shown_ask(
         answers_grant: None,
         is_for_order: preview.checkout,
         order: None,
+        proposed_lease: None,
         terms: terms.clone(),
         recipients: recipients::from_extra(recipients.clone(), selectors()),
     };

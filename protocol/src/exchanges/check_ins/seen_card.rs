@@ -124,6 +124,7 @@ impl SeenCard {
                 Some(peer) if self.has_replaced_key_of_opening(tx, &peer) => {
                     Acquaintance::Lost(peer)
                 }
+                Some(peer) if self.is_site_against(tx, &peer)? => Acquaintance::Stranger,
                 Some(peer) => return Ok(Acquaintance::Unproven(peer)),
                 None => Acquaintance::Stranger,
             },
@@ -163,6 +164,17 @@ impl SeenCard {
         };
         let claimed = self.card.domain.as_ref().map(|proof| &proof.domain);
         peer.opening.is_some() && claimed == Some(&known.domain) && self.is_key_named_by_site()
+    }
+
+    /// Whether the site that this peer claims has never vouched for it, and vouches for this card.
+    /// The peer may then be the thief of a backup, who must not keep her from the company.
+    fn is_site_against(&self, tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
+        let (Some(standing), Some(claimed)) = (domain::status(tx, peer)?, &self.card.domain) else {
+            return Ok(false);
+        };
+        Ok(standing.state == domain::State::Denied
+            && standing.domain == claimed.domain
+            && self.is_key_named_by_site())
     }
 
     fn is_key_named_by_site(&self) -> bool {

@@ -23,7 +23,7 @@ use crate::{
         agreement, ask,
         ask::Ask,
         grant::{GrantTerms, check_terms},
-        lending::{check_lendable, terms_for_order},
+        lending::{check_lendable, check_order_terms, default_order_mode},
         lent_address,
         terms::{
             NegotiationState, by_card,
@@ -174,14 +174,14 @@ fn plan_order_loan(tx: &Tx<'_>, ask: Ask, tap: &CheckIn) -> StepResult<Loan> {
     let terms = GrantTerms {
         selectors: tap.lend.clone(),
         purpose: ask.purpose.clone(),
-        mode: ask.mode,
+        mode: tap.mode.unwrap_or(default_order_mode(ask.mode, &address)),
         until: tap.until.or(ask.until),
-        lease: None,
+        lease: ask.lease(),
         ask: Some(ask.id),
         agreement: None,
         address,
     };
-    let terms = terms_for_order(tx, terms)?;
+    check_order_terms(tx, &terms)?;
     let open = (0..).take(ask.selectors().count()).collect();
     Ok(Loan { ask, open, terms })
 }

@@ -110,7 +110,7 @@ fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> St
     };
 
     match tx
-        .with_savepoint(|tx| ask::create(tx, peer, &lending, &[], Some(offer.name.as_str()), None))
+        .with_savepoint(|tx| ask::create(tx, peer, &lending, &[], Some(offer.name.as_str()), None, None))
     {
         // Failing here would block the peer's log.
         Ok(_) | Err(StepError::Refused(_)) => Ok(()),

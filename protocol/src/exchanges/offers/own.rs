@@ -169,7 +169,8 @@ impl SellerRow {
     }
 }
 
-/// The indexes. A row holds the id of an offer, except among the choosers.
+/// The indexes. A row holds the id of an offer, except among the choosers and the markets that were
+/// left.
 #[derive(Clone, Copy)]
 pub(super) enum OfferIndex {
     /// The id of a signed form, to the offer's own.
@@ -182,6 +183,8 @@ pub(super) enum OfferIndex {
     Unposted,
     /// All offers, newest first.
     Issued,
+    /// An offer and the time of a signed form, to that form's withdrawal from markets that we left.
+    LeftMarkets,
 }
 
 impl OfferIndex {

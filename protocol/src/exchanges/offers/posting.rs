@@ -1,11 +1,14 @@
 //! A company's offers at markets: signing them, and what still has to be posted where.
 
 use allod_crypto::{SecretKey, XWingSecret};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
-use super::own::{Destination, OfferIndex, OutgoingPost, OwnOffer, SellerRow, Signing, Target};
+use super::own::{
+    Audience, Destination, OfferIndex, OutgoingPost, OwnOffer, SellerRow, Signing, Target,
+};
 use crate::{
     model::{
+        codec::Coded,
         relay::{Area, MailboxAddress, MailboxSecret, OfferId, RelayAccess, RelayUrl},
         sorting::CompactSort,
         time::Timestamp,
@@ -18,6 +21,7 @@ use crate::{
         secret::StoredKey,
         shared,
         store::StoreResult,
+        table::Key,
         task::Task,
         tx::{StepResult, Tx},
     },
@@ -154,6 +158,7 @@ pub(super) fn sign_with_issue_time(
         ..own.offer.clone()
     };
     let signed = sign_offer(tx, offer, None)?;
+    withdraw_from_left_markets(tx, own)?;
     own.signed = None;
     own.outgoing = None;
     let Some(signed) = signed else { return Ok(()) };
@@ -184,55 +189,107 @@ pub(super) fn sign_with_issue_time(
 /// `next` is the offer that replaces it. Boards that get `next` need no withdrawal, unless `next`
 /// expires earlier.
 pub(super) fn withdraw(
-    tx: &Tx<'_>,
+    tx: &mut Tx<'_>,
     own: &mut OwnOffer,
     next: Option<&OwnOffer>,
 ) -> StoreResult<()> {
+    withdraw_from_left_markets(tx, own)?;
     own.outgoing = None;
-    let Some(Signing {
-        issued: at, relays, ..
-    }) = own.signed.take()
-    else {
+    let Some(Signing { issued, relays, .. }) = own.signed.take() else {
         return Ok(());
     };
 
-    let Offer {
-        name,
-        category,
-        until,
-        ..
-    } = own.offer.clone();
     let successor = next.filter(|next| {
-        next.signed.is_some() && next.offer.category == category && next.offer.until >= until
+        next.signed.is_some()
+            && next.offer.category == own.offer.category
+            && next.offer.until >= own.offer.until
     });
     let replaced = successor.map_or_else(Vec::new, |successor| countries_of(&successor.offer));
-    let countries: Vec<Area> = countries_of(&own.offer)
-        .into_iter()
-        .filter(|country| !replaced.contains(country))
-        .collect();
-    let seller = sign_as_seller(
-        tx,
-        Withdrawal::SIGNATURE_DOMAIN,
-        &(&name, category, &countries, at, until),
-    )?;
+    let mut countries = countries_of(&own.offer);
+    countries.retain(|country| !replaced.contains(country));
 
-    if let Some(seller) = seller
-        && !countries.is_empty()
-    {
-        let destinations = board_destinations(&relays, &own.offer, &countries);
-        let withdrawal = Withdrawal {
-            name,
-            category,
-            countries,
-            at,
-            until,
-            seller,
-        };
-        own.outgoing = Some(OutgoingPost {
-            post: Post::Withdrawal(withdrawal).encode(),
-            until,
-            destinations,
-        });
+    own.outgoing = sign_withdrawal(tx, &own.offer, issued, countries, &relays)?;
+    Ok(())
+}
+
+/// Signs the withdrawal of the form of an offer that was issued `at` that time, for its boards in
+/// these countries at these markets. `None` if there are no such boards, or we have no domain.
+fn sign_withdrawal(
+    tx: &Tx<'_>,
+    offer: &Offer,
+    at: Timestamp,
+    countries: Vec<Area>,
+    relays: &[RelayUrl],
+) -> StoreResult<Option<OutgoingPost>> {
+    let destinations = board_destinations(relays, offer, &countries);
+    if destinations.is_empty() {
+        return Ok(None);
+    }
+    let parts = (&offer.name, offer.category, &countries, at, offer.until);
+    let Some(seller) = sign_as_seller(tx, Withdrawal::SIGNATURE_DOMAIN, &parts)? else {
+        return Ok(None);
+    };
+
+    let withdrawal = Withdrawal {
+        name: offer.name.clone(),
+        category: offer.category,
+        countries,
+        at,
+        until: offer.until,
+        seller,
+    };
+    Ok(Some(OutgoingPost {
+        post: Post::Withdrawal(withdrawal).encode(),
+        until: offer.until,
+        destinations,
+    }))
+}
+
+/// The withdrawal of an offer from the markets where we have stopped selling. It has a row of its
+/// own, since the offer goes on elsewhere.
+#[derive(Serialize, Deserialize)]
+struct LeftMarkets {
+    offer: OfferId,
+    withdrawal: OutgoingPost,
+}
+
+impl Coded for LeftMarkets {}
+
+impl LeftMarkets {
+    fn prefix(offer: OfferId) -> Key {
+        OfferIndex::LeftMarkets.key().join(offer.as_bytes())
+    }
+
+    /// Lists what is to be posted for all of them, and deletes those that have nothing left.
+    fn list_postings(tx: &mut Tx<'_>) -> StoreResult<Vec<Posting>> {
+        let mut all = Vec::new();
+        for (key, left) in tx.scan_all::<Self>(&OfferIndex::LeftMarkets.key())? {
+            let postings = withdrawal_postings(tx, left.offer, &left.withdrawal)?;
+            if postings.is_empty() {
+                tx.delete(&key);
+            }
+            all.extend(postings);
+        }
+        Ok(all)
+    }
+}
+
+/// Withdraws a standing offer's signed form from the markets where we have stopped selling, and
+/// takes those out of the form's list. A later form outranks this withdrawal, also at a market that
+/// is linked with one of those.
+fn withdraw_from_left_markets(tx: &mut Tx<'_>, own: &mut OwnOffer) -> StoreResult<()> {
+    let Some(signed) = &mut own.signed else {
+        return Ok(());
+    };
+
+    let selling = selling_relays(tx)?;
+    let is_left = |url: &mut RelayUrl| selling.iter().all(|relay| relay.url != *url);
+    let left = Vec::from_iter(signed.relays.extract_if(.., is_left));
+    let countries = countries_of(&own.offer);
+    if let Some(withdrawal) = sign_withdrawal(tx, &own.offer, signed.issued, countries, &left)? {
+        let key = LeftMarkets::prefix(own.id).join(&signed.issued.as_millis().to_be_bytes());
+        let offer = own.id;
+        tx.put(&key, &LeftMarkets { offer, withdrawal });
     }
     Ok(())
 }
@@ -271,10 +328,13 @@ impl Task for ListPostings {
             after.as_ref(),
             OFFERS_AT_ONCE,
         )?;
-        let postings = page
-            .iter()
-            .flat_map(|own| pending_postings(tx, own, &own_relays))
-            .collect();
+        let mut postings = Vec::new();
+        for own in &page {
+            postings.extend(pending_postings(tx, own, &own_relays)?);
+        }
+        if after.is_none() {
+            postings.extend(LeftMarkets::list_postings(tx)?);
+        }
         Ok((postings, page.get(OFFERS_AT_ONCE - 1).map(|last| last.id)))
     }
 }
@@ -313,26 +373,34 @@ impl Task for ListPostingsOf {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<Posting>> {
         let own_relays = relays::load_with_logins(tx)?;
-        Ok(OwnOffer::find(tx, self.0)?
-            .map(|own| pending_postings(tx, &own, &own_relays))
-            .unwrap_or_default())
+        match OwnOffer::find(tx, self.0)? {
+            Some(own) => Ok(pending_postings(tx, &own, &own_relays)?),
+            None => Ok(Vec::new()),
+        }
     }
 }
 
 /// What is still to be posted for one offer.
-fn pending_postings(tx: &Tx<'_>, own: &OwnOffer, own_relays: &[Relay]) -> Vec<Posting> {
+fn pending_postings(
+    tx: &Tx<'_>,
+    own: &OwnOffer,
+    own_relays: &[Relay],
+) -> StoreResult<Vec<Posting>> {
     let Some(outgoing) = own
         .outgoing
         .as_ref()
         .filter(|outgoing| tx.wall() < outgoing.until)
     else {
-        return Vec::new();
+        return Ok(Vec::new());
     };
+    if own.ended.is_some() && matches!(own.audience, Audience::Everybody) {
+        return withdrawal_postings(tx, own.id, outgoing);
+    }
 
     let mut postings = Vec::new();
     for destination in &outgoing.destinations {
         // A quote goes to the relays that its quote request names. The boards of a relay that was
-        // removed get nothing more.
+        // removed get no more offers.
         let is_quote = matches!(destination.to, Target::Mailbox(_));
         let is_own_relay = own_relays
             .iter()
@@ -346,7 +414,30 @@ fn pending_postings(tx: &Tx<'_>, own: &OwnOffer, own_relays: &[Relay]) -> Vec<Po
             });
         }
     }
-    postings
+    Ok(postings)
+}
+
+/// What is still to be posted of a withdrawal. It also goes to a relay that was removed.
+fn withdrawal_postings(
+    tx: &Tx<'_>,
+    offer: OfferId,
+    withdrawal: &OutgoingPost,
+) -> StoreResult<Vec<Posting>> {
+    let mut postings = Vec::new();
+    for destination in &withdrawal.destinations {
+        if !destination.is_posted
+            && tx.wall() < withdrawal.until
+            && let Some(relay) = relays::present_or_former_access(tx, &destination.relay)?
+        {
+            postings.push(Posting {
+                offer,
+                relay,
+                to: destination.to.clone(),
+                post: withdrawal.post.clone(),
+            });
+        }
+    }
+    Ok(postings)
 }
 
 /// What a relay answered to a posting. A report that comes too late changes nothing.
@@ -359,21 +450,13 @@ pub enum RecordPostResult {
     Refused(Posting),
 }
 
-impl Task for RecordPostResult {
-    type Output = ();
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let (Self::Stored(posting) | Self::Refused(posting)) = &self;
-        let Some(mut own) = OwnOffer::find(tx, posting.offer)? else {
-            return Ok(());
-        };
-        let Some(outgoing) = own
-            .outgoing
-            .as_mut()
-            .filter(|outgoing| outgoing.post == posting.post)
-        else {
-            return Ok(());
-        };
+impl RecordPostResult {
+    /// Records the answer in `outgoing`, and returns whether it is about that post.
+    fn apply(&self, outgoing: &mut OutgoingPost) -> bool {
+        let (Self::Stored(posting) | Self::Refused(posting)) = self;
+        if outgoing.post != posting.post {
+            return false;
+        }
 
         let is_target = |destination: &Destination| {
             destination.relay == posting.relay.url && destination.to == posting.to
@@ -388,8 +471,27 @@ impl Task for RecordPostResult {
                 .destinations
                 .retain(|destination| !is_target(destination)),
         }
+        true
+    }
+}
 
-        own.save(tx);
+impl Task for RecordPostResult {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        let (Self::Stored(posting) | Self::Refused(posting)) = &self;
+        for (key, mut left) in tx.scan_all::<LeftMarkets>(&LeftMarkets::prefix(posting.offer))? {
+            if self.apply(&mut left.withdrawal) {
+                tx.put(&key, &left);
+            }
+        }
+
+        if let Some(mut own) = OwnOffer::find(tx, posting.offer)?
+            && let Some(outgoing) = &mut own.outgoing
+            && self.apply(outgoing)
+        {
+            own.save(tx);
+        }
         Ok(())
     }
 }

@@ -80,8 +80,11 @@ pub fn category_of(selector: &Selector) -> &str {
 #[must_use]
 pub fn is_beyond_purpose(purpose: &str, selector: &Selector) -> bool {
     let category = category_of(selector);
-    // A kind that the person made up cannot be judged, unless it is sensitive.
-    let is_known = Schema::for_kind(selector.kind()).is_some() || selector.is_sensitive();
+    let kind = selector.kind();
+    // A kind without a schema cannot be judged, unless the field's name gives it a category.
+    let is_known = Schema::for_kind(kind).is_some()
+        || category != kind.as_str()
+        || (kind.is_computed() && selector.is_sensitive());
     match NEEDS.iter().find(|(listed, _)| *listed == purpose) {
         Some((_, needs)) => is_known && !needs.split(' ').any(|needed| needed == category),
         None => category == "others",
@@ -161,5 +164,26 @@ impl Task for GetFlags {
             beyond_purpose: beyond.cloned().collect(),
             beyond_before: newly_asked(tx, &ask)?,
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_custom_field_is_not_flagged_only_because_it_is_sensitive() {
+        for (selector, is_flagged) in [
+            ("only_for/*/door_code", false),
+            ("only_for/*/iban", true),
+            ("health/*/sum", true),
+            ("answer/income/monthly", true),
+        ] {
+            assert_eq!(
+                is_beyond_purpose("DeliveryOfGoods", &selector.parse().unwrap()),
+                is_flagged,
+                "{selector}"
+            );
+        }
     }
 }

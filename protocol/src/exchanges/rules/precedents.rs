@@ -236,12 +236,13 @@ pub(super) fn terms_to_lend(
         .map(|duration| tx.wall().after(duration))
         .chain(ask.until)
         .min();
+    let leases = used.iter().filter_map(|grant| grant.lease()).chain(ask.lease());
     Ok((!selectors.is_empty()).then(|| GrantTerms {
         selectors,
         purpose: ask.purpose.clone(),
         mode: ask.mode,
         until,
-        lease: used.iter().filter_map(|grant| grant.lease()).min(),
+        lease: leases.min().filter(|_| ask.mode.is_leased()),
         ask: Some(ask.id),
         agreement,
         address,

@@ -10,6 +10,7 @@ use crate::{
     exchanges::rights::{Request, Right},
     model::path::FieldName,
     peer::{case::Case, chosen_labels::ChosenLabels, relationship::Relationship},
+    sharing::reading,
     step::{
         task::Task,
         tx::{StepResult, Tx},
@@ -84,6 +85,8 @@ pub struct GatherClues(pub String);
 impl Task for GatherClues {
     type Output = Clues;
 
+    const READS_LENT_VALUES: bool = true;
+
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Clues> {
         let request = Request::find_by_prefix(tx, &self.0)?;
         if request.is_ours || request.is_over() {
@@ -132,7 +135,11 @@ fn gather_clues(
         }
     }
 
-    for (_, copies) in holdings::load_lent(tx, peer)? {
+    for (grant, copies) in holdings::load_lent(tx, peer)? {
+        // A record that matches a value gives that value away.
+        if !reading::may_read_now(tx, peer, &grant)? {
+            continue;
+        }
         for copy in copies {
             if copy.record.to_string() == "contact/me" {
                 clues.extend(clues_in_card(&copy, |_| true));

@@ -151,7 +151,8 @@ pub(super) fn load_shopping(
     Ok(records)
 }
 
-/// Each grant from the person with its stored copies, even if its lease has run out.
+/// Each grant from the person with its stored copies, even if its lease has run out. Such a copy
+/// may only be counted, or sealed to the person herself.
 pub(super) fn load_lent(
     tx: &Tx<'_>,
     peer: &Relationship,

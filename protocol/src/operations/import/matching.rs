@@ -19,8 +19,12 @@ use crate::{
         schema::Schema,
         value::Value,
     },
-    operations::customer_list::NUMBER_FIELD,
+    operations::{
+        customer_list::NUMBER_FIELD,
+        erasure::{Trace, number_tag},
+    },
     peer::{
+        chosen_labels::normalise_label,
         petname::{EVERYBODY, NOBODY},
         subject,
     },
@@ -52,7 +56,8 @@ pub(super) struct MatchedRecord {
     pub(super) row: Option<RecordRow>,
     /// Whether the record was found by the source's own identifier for the item.
     pub(super) is_known_by_identifier: bool,
-    /// The person removed it, and the file has no value that it did not have before.
+    /// The person removed it, and the file has no value that it did not have before. Or a customer
+    /// had it erased, and the item has one of its identities.
     pub(super) stays_removed: bool,
     identifier: Option<BlindedSourceId>,
     marks: Vec<[u8; 16]>,
@@ -152,6 +157,7 @@ pub(super) struct MatchContext<'i> {
     /// Whether a record was taken by another item of the same import.
     pub(super) is_taken: &'i dyn Fn([u8; 16]) -> bool,
     pub(super) some_were_removed: bool,
+    pub(super) has_erasures: bool,
 }
 
 impl MatchContext<'_> {
@@ -167,6 +173,14 @@ impl MatchContext<'_> {
         }
     }
 
+    /// The trace of the record with this tag, if a customer had all of it erased.
+    fn find_erased(&self, tx: &Tx<'_>, tag: [u8; 16]) -> StoreResult<Option<Trace>> {
+        if !self.has_erasures {
+            return Ok(None);
+        }
+        Ok(Trace::find(tx, tag)?.filter(|trace| trace.fields.is_none()))
+    }
+
     /// Whether a record is about somebody other than the subject that the item names.
     fn is_about_other(&self, tx: &Tx<'_>, record: &RecordPath) -> StoreResult<bool> {
         let Some(subject) = self.subject else {
@@ -180,7 +194,8 @@ impl MatchContext<'_> {
 impl MatchedRecord {
     /// Builds the match for an item whose record an import plan has already determined. It gives
     /// what [`Self::find`] would, without reading the identity index. Returns `None` if the record
-    /// turns out to belong to another item or payment, so that the item needs normal matching.
+    /// turns out to belong to another item or payment, or was erased, so that the item needs normal
+    /// matching.
     pub(super) fn find_settled(
         tx: &Tx<'_>,
         item: &ImportItem,
@@ -192,7 +207,7 @@ impl MatchedRecord {
             Some(row) => is_other_payment_than(tx, row, item)?,
             None => false,
         };
-        if is_other_payment || (context.is_taken)(tag) {
+        if is_other_payment || (context.is_taken)(tag) || context.find_erased(tx, tag)?.is_some() {
             return Ok(None);
         }
 
@@ -420,8 +435,8 @@ impl Matcher<'_, '_> {
     }
 
     /// Picks the item's record among these tags: the first that exists. Otherwise it picks the
-    /// first that the user removed and to which the item adds no new value, so that it stays
-    /// removed. Returns `None` if there is neither.
+    /// first that was erased, or that the user removed and to which the item adds no new value, so
+    /// that it stays removed. Returns `None` if there is neither.
     fn choose_candidate(&self, candidates: &[[u8; 16]]) -> StoreResult<Option<MatchedRecord>> {
         for &tag in candidates {
             let matched = self.load_match(tag)?;
@@ -431,7 +446,8 @@ impl Matcher<'_, '_> {
         }
 
         for &tag in candidates {
-            if was_all_imported(self.tx, tag, self.item)? {
+            let was_erased = self.context.find_erased(self.tx, tag)?.is_some();
+            if was_erased || was_all_imported(self.tx, tag, self.item)? {
                 return Ok(Some(MatchedRecord {
                     stays_removed: true,
                     ..self.load_match(tag)?
@@ -459,6 +475,14 @@ impl Matcher<'_, '_> {
             let mut matched = self.load_match(tag)?;
             matched.record = path;
             let Some(row) = &matched.row else {
+                // The erased record's identities would lead its rows to whoever took its path.
+                if !is_known_by_path
+                    && let Some(erased) = context.find_erased(tx, tag)?
+                    && (self.namesakes.contains(&tag)
+                        || is_of_another(tx, item, context.subject, &erased))
+                {
+                    continue;
+                }
                 matched.stays_removed =
                     context.some_were_removed && was_all_imported(tx, tag, item)?;
                 return Ok(matched);
@@ -534,6 +558,26 @@ fn identity_scope(subject: Option<RecordSubject>) -> Vec<u8> {
         Some(RecordSubject::Everybody) => EVERYBODY.into(),
         Some(RecordSubject::Nobody) => NOBODY.into(),
     }
+}
+
+/// Whether an item that only has an erased record's path is somebody else's, since it has another
+/// customer number or names another customer.
+pub(super) fn is_of_another(
+    tx: &Tx<'_>,
+    item: &ImportItem,
+    subject: Option<RecordSubject>,
+    erased: &Trace,
+) -> bool {
+    let has_other_number = match (erased.number, number_text(item)) {
+        (Some(tag), Some(number)) => tag != number_tag(tx, &number),
+        _ => false,
+    };
+    has_other_number || matches!(subject, Some(RecordSubject::Peer(peer)) if peer != erased.person)
+}
+
+/// The item's customer number, written as a label is.
+pub(super) fn number_text(item: &ImportItem) -> Option<String> {
+    customer_number(item).map(|number| normalise_label(&number.to_string()))
 }
 
 fn customer_number(item: &ImportItem) -> Option<&Value> {

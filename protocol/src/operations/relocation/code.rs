@@ -8,19 +8,26 @@ use serde::{Deserialize, Serialize};
 use zeroize::Zeroize;
 
 use super::mark::MarkKey;
-use crate::model::relay::RelayUrl;
+use crate::model::relay::{Proxy, RelayUrl};
 
 /// A code is no link, so that a stranger can't make one open in her app.
 const PREFIX: &str = "move:";
 /// It takes 32 characters, which a person can still type.
 const SECRET_BYTES: usize = 20;
 const GROUP_CHARS: usize = 4;
+/// It stands for a proxy's login, which no screen shows. The owner types hers in its place.
+const LOGIN_PLACEHOLDER: &str = "USER:PASSWORD@";
+/// SOCKS 4 is left out, since our own name server would learn the relay's name.
+const PROXY_SCHEMES: [&str; 4] = ["http", "https", "socks5", "socks5h"];
 
 /// A one-time secret, and the relay at which the copy waits. Whoever has it can take the home.
 #[derive(Serialize, Deserialize)]
 pub struct MoveCode {
     secret: Box<[u8; SECRET_BYTES]>,
     relay: RelayUrl,
+    /// The proxy through which the old home reaches the relay, and the new one must.
+    #[serde(skip)]
+    proxy: Option<Proxy>,
 }
 
 impl MoveCode {
@@ -28,14 +35,29 @@ impl MoveCode {
     pub fn random(relay: RelayUrl, rng: &mut dyn CryptoRng) -> Self {
         let mut secret = Box::new([0; SECRET_BYTES]);
         rng.fill_bytes(secret.as_mut_slice());
-        Self { secret, relay }
+        Self {
+            secret,
+            relay,
+            proxy: None,
+        }
+    }
+
+    /// This code, for a relay that may be contacted only through this proxy.
+    #[must_use]
+    pub fn through(mut self, proxy: Option<Proxy>) -> Self {
+        self.proxy = proxy;
+        self
     }
 
     /// Reads a code as it was pasted or typed. Case, white space and the hyphens between the groups
     /// do not count.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
-        let (head, relay) = text.trim().split_once('@')?;
+        let (head, relay) = text.trim().rsplit_once('@')?;
+        let (head, proxy) = match head.split_once('+') {
+            Some((head, proxy)) => (head, Some(parse_proxy(proxy.trim())?)),
+            None => (head, None),
+        };
         let (prefix, groups) = head.split_at_checked(PREFIX.len())?;
         if !prefix.eq_ignore_ascii_case(PREFIX) {
             return None;
@@ -47,18 +69,21 @@ impl MoveCode {
         Some(Self {
             secret: Box::new(secret.as_slice().try_into().ok()?),
             relay: RelayUrl::parse(relay)?,
+            proxy,
         })
     }
 
-    /// The text that [`Self::parse`] reads.
+    /// The text that [`Self::parse`] reads. The proxy stands before the relay, so that a code which
+    /// was cut short can't go around it.
     #[must_use]
     pub fn to_text(&self) -> Zeroizing<String> {
         let relay = self.relay.as_str();
         let relay = relay.strip_prefix("https://").unwrap_or(relay);
         let digits = Zeroizing::new(BASE32_NOPAD.encode(self.secret.as_slice()));
+        let proxy = self.proxy.as_ref().map(proxy_text).unwrap_or_default();
 
         // The text never grows, since reallocating would leave the secret behind.
-        let capacity = PREFIX.len() + 2 * digits.len() + relay.len();
+        let capacity = PREFIX.len() + 2 * digits.len() + proxy.len() + relay.len();
         let mut text = Zeroizing::new(String::with_capacity(capacity));
         text.push_str(PREFIX);
         for (index, digit) in digits.chars().enumerate() {
@@ -67,6 +92,7 @@ impl MoveCode {
             }
             text.push(digit.to_ascii_lowercase());
         }
+        text.push_str(&proxy);
         text.push('@');
         text.push_str(relay);
         text
@@ -76,6 +102,12 @@ impl MoveCode {
     #[must_use]
     pub fn relay(&self) -> &RelayUrl {
         &self.relay
+    }
+
+    /// The only way to that relay, if it has a proxy.
+    #[must_use]
+    pub fn proxy(&self) -> Option<&Proxy> {
+        self.proxy.as_ref()
     }
 
     /// The key of the copy with this number. A relay therefore can't pass one copy off as another.
@@ -116,6 +148,29 @@ impl fmt::Debug for MoveCode {
     }
 }
 
+/// Reads the proxy of a code. If the placeholder is still in it, the proxy lacks its login.
+fn parse_proxy(text: &str) -> Option<Proxy> {
+    let (scheme, rest) = text.split_once("://")?;
+    if !PROXY_SCHEMES.contains(&scheme.to_ascii_lowercase().as_str()) {
+        return None;
+    }
+
+    let mut proxy = Proxy::new(text);
+    if rest.starts_with(LOGIN_PLACEHOLDER) {
+        proxy.url_with_login = None;
+    }
+    Some(proxy)
+}
+
+fn proxy_text(proxy: &Proxy) -> String {
+    let (scheme, host) = proxy.address().split_once("://").unwrap_or_default();
+    let login = match proxy.login_version {
+        Some(_) => LOGIN_PLACEHOLDER,
+        None => "",
+    };
+    format!("+{scheme}://{login}{host}")
+}
+
 #[cfg(test)]
 mod tests {
     use data_encoding::HEXLOWER;
@@ -148,9 +203,38 @@ mod tests {
             &CODE.replace("move:", "mode:"),
             &CODE.replace("@market", "@http://market"),
             &format!("https://app.example/#{CODE}"),
+            &CODE.replace('@', "+@"),
+            &CODE.replace('@', "+socks4://127.0.0.1:9050@"),
+            &CODE.replace("@market.example", "+socks5://127.0.0.1:9050"),
         ] {
             assert!(MoveCode::parse(typed).is_none(), "{typed}");
         }
+    }
+
+    #[test]
+    fn a_code_names_the_relays_proxy_and_never_its_login() {
+        let text_through = |url| {
+            let code = MoveCode::parse(CODE).unwrap();
+            code.through(Some(Proxy::new(url))).to_text()
+        };
+        let url_in = |text: &str| {
+            let code = MoveCode::parse(text).unwrap();
+            assert_eq!(code.mark_key(), MoveCode::parse(CODE).unwrap().mark_key());
+            code.proxy().unwrap().url().map(str::to_owned)
+        };
+
+        let text = text_through("socks5://127.0.0.1:9050");
+        assert_eq!(*text, CODE.replace('@', "+socks5://127.0.0.1:9050@"));
+        assert_eq!(url_in(&text).unwrap(), "socks5://127.0.0.1:9050");
+
+        let text = text_through("http://ana:marmotte@proxy.example");
+        assert!(!text.contains("marmotte"));
+        assert_eq!(url_in(&text), None);
+        let filled = text.replace("USER:PASSWORD", "ana:Mar+motte");
+        assert_eq!(
+            url_in(&filled).unwrap(),
+            "http://ana:Mar+motte@proxy.example"
+        );
     }
 
     /// The expected values were computed with Python's `hmac`, from `docs/protocol/move.md`.

@@ -34,7 +34,7 @@ use crate::{
     },
     wire::{
         body::Profile,
-        extras::{Account, Extras},
+        extras::Account,
         pair::{AttemptId, PairAnswer, PairRequest},
     },
 };
@@ -224,10 +224,9 @@ impl Pairings {
         let is_public = any_is_open_to_all(&our_profile.addresses)
             || any_is_open_to_all(&their_profile.addresses);
         let mailboxes = pairing.plan_mailboxes(tx, is_public)?;
-        let proof = domain::sign_proof(tx, &rest.transcript, Role::Inviter)?;
-        let encoded = Extras::from_option(pairing.account.as_ref())
+        let encoded = domain::prove_while_pairing(tx, &rest.transcript, Role::Inviter)?
+            .with_optional(pairing.account.clone())
             .with_optional(mailboxes)
-            .with_optional(proof)
             .with_optional(company_key::prove(tx, &rest.transcript, Role::Inviter)?)
             .append_to(our_profile.encode());
         let sealed = seal_profile(

@@ -113,14 +113,14 @@ fn answer_fourth(
     };
 
     let (keys, rest) = derive_keys(paired);
-    let proof = domain::sign_proof(tx, &rest.transcript, Role::Scanner)?;
+    let proofs = domain::prove_while_pairing(tx, &rest.transcript, Role::Scanner)?;
     let is_public = pairing.is_inviter_public || any_is_open_to_all(&our_profile.addresses);
     let mailboxes = pairing.plan_mailboxes(tx, is_public)?;
     let mut our_profile = our_profile.clone();
     if pairing.withholds_name && our_profile.kind == NodeKind::Person {
         our_profile.name.clear();
     }
-    let encoded = Extras::from_option(proof.as_ref())
+    let encoded = proofs
         .with_optional(mailboxes)
         .append_to(our_profile.encode());
     let profile = seal_profile(

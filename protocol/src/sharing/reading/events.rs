@@ -135,13 +135,17 @@ fn emit_for_lender(
     Ok(first_end)
 }
 
-/// Schedules the [`LoanCheck`] of a lender who has readable loans and none.
-pub(crate) fn schedule_missing_check(tx: &mut Tx<'_>, lender: RelationshipId) -> StoreResult<()> {
-    if LoanCheck::find(tx, lender)?.is_none()
-        && let Some(due) = Loans::load(tx, lender, Timestamp::NEVER)?.first_end()
-    {
-        LoanCheck { due }.schedule(tx, lender);
+/// Schedules the [`LoanCheck`] of a lender who has readable loans, unless an earlier one stands.
+pub(crate) fn reschedule_check(tx: &mut Tx<'_>, lender: RelationshipId) -> StoreResult<()> {
+    let Some(due) = Loans::load(tx, lender, Timestamp::NEVER)?.first_end() else {
+        return Ok(());
+    };
+    match LoanCheck::find(tx, lender)? {
+        Some(check) if check.due <= due => return Ok(()),
+        Some(check) => check.cancel(tx, lender),
+        None => {}
     }
+    LoanCheck { due }.schedule(tx, lender);
     Ok(())
 }
 

@@ -153,6 +153,8 @@ pub struct AskView {
     pub mode: Mode,
     /// When the grant is to end, if ever.
     pub until: Option<Timestamp>,
+    /// The lease that it proposes in place of the lender's default.
+    pub lease: Option<std::time::Duration>,
     /// When it was asked.
     pub at: Timestamp,
     /// Whether and how it was answered.
@@ -380,8 +382,8 @@ pub struct RevokedGrant {
     pub selectors: Vec<Selector>,
     /// The record that fills its lines of `contact/me`, if that is another one.
     pub address: Option<String>,
-    /// Whether it is the loan of an order at a web shop.
-    pub is_for_order: bool,
+    /// For the loan of an order at a web shop: its number, or else its parcel code.
+    pub order: Option<String>,
     /// When they were revoked.
     pub at: Timestamp,
     /// The newest version of any of its fields that was delivered, 0 if none was.
@@ -397,16 +399,16 @@ pub struct RevokedView {
     pub revoked: Vec<RevokedGrant>,
     /// What the peer still gets under other selectors, each with the id of its grant.
     pub still_lent: Vec<(String, Selector)>,
+    /// If it ended an order's loan: the other orders at that shop whose loans go on.
+    pub open_orders: Vec<String>,
     /// Whether the holder has confirmed that its copies are gone.
     pub purge: PurgeState,
-    /// Until when an honest holder that is cut off may still read.
+    /// Until when an honest holder that is cut off may still read. `None` if no date is certain.
     pub lease_until: Option<Timestamp>,
     /// Whether the holder has reported a download of any of it.
     pub downloaded: bool,
     /// Whether another copy of our home may have sent the holder what this one has not.
     pub may_hold_unlisted: bool,
-    /// The home is retired, and the one that replaces it may not learn of this revocation.
-    pub moving: bool,
 }
 
 /// One line of a use report, as it is listed.

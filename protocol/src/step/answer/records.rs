@@ -78,6 +78,8 @@ pub struct ImportProgress {
     /// Short tags of the records matched so far. Two items match the same record only if they share
     /// an identifier.
     pub(crate) matched_tags: HashSet<u64>,
+    /// The records and customer numbers that the owner lets in although they were erased.
+    pub(crate) allowed: Vec<String>,
 }
 
 impl ImportProgress {
@@ -86,8 +88,14 @@ impl ImportProgress {
     pub fn new(import: Option<ImportId>) -> Self {
         Self {
             import,
-            matched_tags: HashSet::new(),
+            ..Self::default()
         }
+    }
+
+    /// Lets these records, and the rows with these customer numbers, in although they were erased.
+    #[must_use]
+    pub fn allowing(self, allowed: Vec<String>) -> Self {
+        Self { allowed, ..self }
     }
 }
 
@@ -124,6 +132,8 @@ pub struct ImportedView {
     /// Rows that were held back because their record is about somebody else. They count as
     /// unchanged.
     pub about_others: Vec<AboutOtherView>,
+    /// Rows that were left out, whole or in part, because a customer had them erased.
+    pub erased_rows: Vec<ErasedRowView>,
     /// In a dry run, how each field compares with the values that the matched records have.
     pub compared: std::collections::BTreeMap<crate::model::path::FieldName, FieldComparison>,
     /// The state to pass to the next page.
@@ -163,6 +173,15 @@ pub struct HeldBackView {
     pub current: Option<Value>,
     /// The value after the change, or `None` if it would be removed.
     pub proposed: Option<Value>,
+}
+
+/// A row that would bring back what a customer had erased.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ErasedRowView {
+    /// The record that it would write.
+    pub record: RecordPath,
+    /// The row's customer number, if that is what an erasure dropped.
+    pub number: Option<String>,
 }
 
 /// A record that a row matches, although the row is about somebody else. No consent lets an import

@@ -6,8 +6,16 @@
 //! A step keeps the packs that it changes open, and seals each once, when it ends. So writing many
 //! rows is cheap if their tags are neighbours, and costs a pack for each if they are not.
 
-use std::{cell::RefCell, collections::BTreeMap, ops::Bound, rc::Rc};
+mod groups;
 
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, BTreeSet},
+    ops::Bound,
+    rc::Rc,
+};
+
+use self::groups::{Group, OpenFamilies};
 use super::{Tx, unreadable_row_fault};
 use crate::step::{
     pack::{
@@ -29,6 +37,7 @@ pub(super) struct OpenPacks {
     changed: PacksByKey,
     /// A cache of unchanged packs.
     cached: RefCell<PacksByKey>,
+    families: RefCell<OpenFamilies>,
     /// Caches [`Tx::had_rows`], by the table's byte.
     had_rows: RefCell<BTreeMap<u8, bool>>,
     /// How many rows the step put or deleted.
@@ -81,7 +90,12 @@ impl Tx<'_> {
 
         let first_tag = pack.first_tag;
         let last_tag = tag_of(&pack_key);
-        if pack.members.is_empty() && last_tag != bucket_end(last_tag) {
+        if !pack.members.is_empty() {
+            return Ok(());
+        }
+
+        self.open_family(&Group::of_pack(&pack_key))?;
+        if last_tag != bucket_end(last_tag) {
             let (_, next_pack) =
                 self.covering_pack_mut(&key_with_table_and_tag(&pack_key, T::PACKS, last_tag + 1))?;
             next_pack.first_tag = first_tag;
@@ -103,12 +117,17 @@ impl Tx<'_> {
         let mut rows = Vec::new();
         // The key of the pack that was read last, or the cursor as such a key.
         let mut cursor = after.map(|key| key_with_table_and_tag(key, T::PACKS, tag_of(key)));
+        let first_group = cursor.as_ref().map(Group::of_pack);
+        let mut groups = BTreeSet::new();
+        let mut is_exhausted = false;
         while rows.len() < limit {
             let Some((pack_key, pack)) =
                 self.next_pack(packs_prefix.as_bytes(), cursor.as_ref())?
             else {
+                is_exhausted = true;
                 break;
             };
+            groups.insert(Group::of_pack(&pack_key));
 
             // The cursor's tag only counts within its own group.
             let cursor_tag = match &cursor {
@@ -132,6 +151,15 @@ impl Tx<'_> {
             }
             cursor = Some(pack_key);
         }
+
+        if packs_prefix == Key::table(T::PACKS) {
+            self.require_listed_groups(&packs_prefix, first_group.as_ref(), &groups, is_exhausted)?;
+        } else if is_exhausted
+            && cursor.is_none()
+            && self.open_family(&Group::of_prefix(&packs_prefix))?
+        {
+            return Err(missing_pack_fault(&packs_prefix));
+        }
         Ok(rows)
     }
 
@@ -154,7 +182,9 @@ impl Tx<'_> {
             let last_tag = tag_of(&pack_key);
             let is_only_pack =
                 pack.first_tag == bucket_start(last_tag) && last_tag == bucket_end(last_tag);
-            if pack.members.is_empty() && is_only_pack {
+            let is_group_empty = pack.members.is_empty() && is_only_pack;
+            self.set_group(&Group::of_pack(&pack_key), !is_group_empty);
+            if is_group_empty {
                 self.delete(&pack_key);
             } else {
                 pack.encode_split(last_tag, &mut |last_tag, plain| {
@@ -162,6 +192,7 @@ impl Tx<'_> {
                 });
             }
         }
+        self.write_families();
     }
 
     /// Adds the write or deletion of one packed row to the step's totals, which limit its size.
@@ -216,7 +247,9 @@ impl Tx<'_> {
             .pop();
         let (pack_key, pack) = match found {
             Some((pack_key, stored)) => self.open_pack(Key::from_stored(pack_key), &stored)?,
-            None if self.view.scan(group, None, 1)?.is_empty() => {
+            None if self.view.scan(group, None, 1)?.is_empty()
+                && !self.open_family(&Group::of_pack(target))? =>
+            {
                 let empty = Pack {
                     first_tag: bucket_start(tag),
                     members: Vec::new(),
@@ -226,7 +259,7 @@ impl Tx<'_> {
                     Rc::new(empty),
                 )
             }
-            // The group has packs, but none reaches up to this tag, so one was lost.
+            // The group has or had packs, but none reaches up to this tag, so one was lost.
             None => return Err(missing_pack_fault(target)),
         };
 

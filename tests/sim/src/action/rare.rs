@@ -345,6 +345,7 @@ impl Actors<'_> {
                 optional,
                 reason,
                 benefit,
+                lease: None,
             },
         );
     }

@@ -12,6 +12,7 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_sim::absence::Absence;
 use allod_sim::simulation::{Report, Simulation, relay_faults_for_seed};
 use allod_sim::theft::Theft;
 
@@ -96,6 +97,11 @@ fn run_one(seed: u64, trace: bool) -> ExitCode {
     let mut theft = Theft::from_seed(seed);
     theft.world.trace = std::mem::take(&mut simulation.world.trace);
     summary(1, &theft.run(), began.elapsed());
+
+    let began = Instant::now();
+    let mut absence = Absence::from_seed(seed);
+    absence.world.trace = std::mem::take(&mut theft.world.trace);
+    summary(1, &absence.run(), began.elapsed());
     ExitCode::SUCCESS
 }
 
@@ -125,7 +131,11 @@ fn run_many(from: u64, count: u64, has_relays: bool) -> ExitCode {
                     let mut simulation = Simulation::from_seed(seed);
                     simulation.world.trace.drop_digest();
                     match catch_unwind(AssertUnwindSafe(|| {
-                        [simulation.run(), Theft::from_seed(seed).run()]
+                        [
+                            simulation.run(),
+                            Theft::from_seed(seed).run(),
+                            Absence::from_seed(seed).run(),
+                        ]
                     })) {
                         Ok(reports) => {
                             let mut whole = whole.lock().expect("nobody panics while adding");

@@ -28,6 +28,9 @@ use crate::{
 /// As in the daemon: the mailboxes are tried if no address has answered by then.
 const HEAD_START_US: u64 = 2_000_000;
 
+/// As in the daemon: a relay that has not answered by then is not awaited.
+const SILENCE_MAX_US: u64 = 10_000_000;
+
 /// As at a real relay: a shard whose card is this much older than another's is taken to be down.
 const HEARD_WITHIN: Duration = Duration::from_secs(2 * 3_600);
 
@@ -89,12 +92,34 @@ impl World {
                 self.read_mailbox(&place);
             }
             RelayAction::Create(own) => self.create_mailbox(from, &own),
+            RelayAction::CatchUp { outbound_id } => {
+                let slowest = self.relays.answer_delay_us + self.network.lines.most_us;
+                let event = Event::CaughtUp { outbound_id };
+                self.plan(
+                    slowest.min(SILENCE_MAX_US),
+                    Coming::Notice { to: from, event },
+                );
+            }
             RelayAction::PublishCard {
                 outbound_id,
                 mailbox,
+                counter,
                 card,
             } => {
-                let event = if self.file_card(from, &mailbox, &card) {
+                let event = if self.file_card(from, &mailbox, counter, &card) {
+                    Event::PostStored { outbound_id }
+                } else {
+                    Event::Failed { outbound_id }
+                };
+                let wait = self.network.lines.delay_us(&mut self.chance);
+                self.plan(wait, Coming::Notice { to: from, event });
+            }
+            RelayAction::WithdrawCards {
+                outbound_id,
+                mailbox,
+                ..
+            } => {
+                let event = if self.withdraw_cards(from, &mailbox) {
                     Event::PostStored { outbound_id }
                 } else {
                     Event::Failed { outbound_id }
@@ -128,6 +153,7 @@ impl World {
                 post,
                 urgency,
             } => {
+                self.note_signed_head(from.node);
                 let mut is_stored = false;
                 for destination in mailboxes {
                     let to = self.contact(from, &destination.relay, destination.name);
@@ -165,8 +191,41 @@ impl World {
         }
     }
 
+    /// Withdraws the cards that a node's counters have filed with another mailbox than `kept`.
+    /// Returns whether the relay says that it did.
+    fn withdraw_cards(&mut self, from: Process, kept: &OwnMailbox) -> bool {
+        let (relay, kept) = self.contact(from, &kept.relay, kept.secret.name());
+        if self.relays.down.contains(&relay)
+            || self.befalls(self.relays.fault_rates.refuses, "withdrawal refused")
+        {
+            return false;
+        }
+
+        let own = self.relays.mailboxes_of(from.node);
+        let relays = &mut self.relays;
+        let lost = relays.card_filers.extract_if(.., |(counter, ..), mailbox| {
+            let is_own = own.contains(&(counter.clone(), MailboxAudience::Counter));
+            counter.0 == relay && is_own && *mailbox != kept
+        });
+        for ((_, address, shard), _) in lost {
+            if let Some(cards) = relays.cards.get_mut(&(relay.clone(), address)) {
+                cards.retain(|filed| {
+                    filed.filing.shard != shard || filed.filing.content == CardContent::Withdrawn
+                });
+            }
+        }
+        relays.cards.retain(|_, cards| !cards.is_empty());
+        true
+    }
+
     /// Files a card. Returns whether the relay says that it did.
-    fn file_card(&mut self, from: Process, mailbox: &OwnMailbox, card: &[u8]) -> bool {
+    fn file_card(
+        &mut self,
+        from: Process,
+        mailbox: &OwnMailbox,
+        counter: Option<MailboxName>,
+        card: &[u8],
+    ) -> bool {
         let filed = FiledCard::verify(card).expect("a node files only signed cards");
         let place = self.contact(from, &mailbox.relay, mailbox.secret.name());
         if self.relays.down.contains(&place.0)
@@ -175,6 +234,11 @@ impl World {
             return false;
         }
 
+        if let Some(counter) = counter {
+            let counter = (place.0.clone(), counter);
+            let filer = (counter, filed.filing.address, filed.filing.shard);
+            self.relays.card_filers.insert(filer, place.1);
+        }
         let address = (place.0.clone(), filed.filing.address);
         self.relays.cards.entry(address).or_default().push(filed);
         self.relays.mailboxes.entry(place).or_default();
@@ -317,6 +381,15 @@ impl World {
         self.read_all_mailboxes();
     }
 
+    /// The relays drop the posts that are older than this.
+    pub fn expire_posts(&mut self, life: Duration) {
+        let oldest_us = self.now_us.saturating_sub(super::micros(life));
+        let relays = &mut self.relays;
+        for posts in relays.mailboxes.values_mut() {
+            posts.retain(|_, index| relays.posted[*index].at_us >= oldest_us);
+        }
+    }
+
     fn read_all_mailboxes(&mut self) {
         let places: Vec<MailboxLocation> = self.relays.readers.keys().cloned().collect();
         places.iter().for_each(|place| self.read_mailbox(place));
@@ -413,7 +486,7 @@ impl World {
         let wait = if is_late {
             self.chance.below(3_600_000_000)
         } else {
-            self.network.lines.delay_us(&mut self.chance)
+            self.relays.answer_delay_us + self.network.lines.delay_us(&mut self.chance)
         };
         self.plan(
             wait,

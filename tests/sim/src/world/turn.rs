@@ -410,6 +410,10 @@ impl World {
         id: NodeId,
         message: Message,
     ) -> Result<Option<Vec<u8>>, Gone> {
+        if !matches!(message, Message::Bytes(_)) {
+            self.note_signed_head(id);
+        }
+
         let now_us = self.now_us;
         let node = &mut self.nodes[id.0];
         let now = node.now(now_us);
@@ -479,6 +483,7 @@ fn in_words(event: &Event) -> String {
         Event::MailboxMissing { address, .. } => format!("finds no mailbox at {}", address.relay),
         Event::Browsed { .. } => "a browse".to_owned(),
         Event::Announced(_) => "an announcement".to_owned(),
+        Event::CaughtUp { .. } => "the end of its mailboxes".to_owned(),
         Event::CardsLost => "the loss of its cards".to_owned(),
         Event::Closing => "closing".to_owned(),
     }
@@ -555,9 +560,13 @@ fn effect_in_words(effect: &Effect) -> String {
         Effect::Relay(RelayAction::PublishCard { outbound_id, .. }) => {
             format!("files a card as outbound {outbound_id}")
         }
+        Effect::Relay(RelayAction::WithdrawCards { outbound_id, .. }) => {
+            format!("withdraws its lost cards as outbound {outbound_id}")
+        }
         Effect::Relay(RelayAction::DeleteOpening { mailbox, .. }) => {
             format!("deletes an opening at {}", mailbox.relay.url)
         }
+        Effect::Relay(RelayAction::CatchUp { .. }) => "reads its relays to their end".to_owned(),
         Effect::Discovery(_) => "turns to the local network".to_owned(),
         Effect::ReplaceVault => "replaces its vault".to_owned(),
     }

@@ -81,6 +81,7 @@ fn all_of_what_was_asked_is_lent() {
                 only: Vec::new(),
                 until: None,
                 mode: None,
+                lease: None,
                 terms: None,
                 address: None,
             },
@@ -129,6 +130,7 @@ fn an_ask_that_was_withdrawn_cannot_be_answered() {
                 only: Vec::new(),
                 until: None,
                 mode: None,
+                lease: None,
                 terms: None,
                 address: None,
             },
@@ -161,6 +163,7 @@ fn an_answer_and_a_withdrawal_that_cross_leave_what_was_lent_and_both_sides_agre
             only: Vec::new(),
             until: None,
             mode: None,
+            lease: None,
             terms: None,
             address: None,
         },
@@ -211,6 +214,7 @@ fn a_peer_can_have_so_many_open_asks_and_no_more() {
         optional: Vec::new(),
         reason: None,
         benefit: None,
+        lease: None,
     };
     let refused = world.try_run(shop, command()).unwrap_err();
     assert_eq!(refused.code(), Code::Conflict);
@@ -243,6 +247,7 @@ fn an_ask_is_answered_by_whoever_was_asked_and_with_what_was_asked_for() {
             .collect(),
         until: None,
         mode: None,
+        lease: None,
         terms: None,
         address: None,
     };
@@ -361,6 +366,7 @@ fn an_answer_lends_on_the_terms_that_were_asked_for_and_no_others() {
                 optional: Vec::new(),
                 reason: None,
                 benefit: None,
+                lease: None,
             },
         );
         world.settle();
@@ -400,6 +406,7 @@ fn what_is_asked_for_twice_is_refused_and_never_written() {
         optional: city(),
         reason: None,
         benefit: None,
+        lease: None,
     };
     let refused = world.try_run(shop, twice);
     assert!(
@@ -465,6 +472,7 @@ fn whoever_answers_says_until_when_whatever_was_asked_for() {
             optional: Vec::new(),
             reason: None,
             benefit,
+            lease: None,
         },
     );
     world.settle();
@@ -484,6 +492,7 @@ fn whoever_answers_says_until_when_whatever_was_asked_for() {
             only: Vec::new(),
             until,
             mode: None,
+            lease: None,
             terms: None,
             address: None,
         },
@@ -509,6 +518,7 @@ fn an_ask_of_a_peer_that_was_forgotten_is_not_answered_any_more() {
                 only: Vec::new(),
                 until: None,
                 mode: None,
+                lease: None,
                 terms: None,
                 address: None,
             },
@@ -516,4 +526,39 @@ fn an_ask_of_a_peer_that_was_forgotten_is_not_answered_any_more() {
         .unwrap_err();
     assert_eq!(late.code(), Code::Conflict);
     assert!(world.stored_grants(alice, Direction::Given).is_empty());
+}
+
+#[test]
+fn what_an_answer_left_out_can_be_added_once() {
+    const CITY: &str = "contact/me/city";
+    const EMAIL: &str = "contact/me/email";
+    let (mut world, alice, shop) = with_contact(69);
+    let ask = world.ask(shop, alice, &[CITY, EMAIL], &[]);
+    world.settle();
+    let first = world.answer_ask(alice, &ask, &[CITY]);
+    world.revoke(alice, &first);
+
+    let refuses = |world: &mut World, only: &[&str]| {
+        let answer = command::AnswerAsk {
+            ask: ask.clone(),
+            only: only.iter().map(|text| text.parse().unwrap()).collect(),
+            until: None,
+            mode: None,
+            lease: None,
+            terms: None,
+            address: None,
+        };
+        matches!(world.try_run(alice, answer), Err(Refusal::AskIsOver { .. }))
+    };
+    assert!(refuses(&mut world, &[]), "a blanket yes adds nothing");
+    assert!(refuses(&mut world, &[CITY, EMAIL]), "she took it back");
+
+    world.answer_ask(alice, &ask, &[EMAIL]);
+    world.settle();
+    assert_eq!(world.text(shop, alice, EMAIL), "alice@example.org");
+    assert_eq!(
+        [alice, shop].map(|node| state(&mut world, node)),
+        [AskState::Granted; 2]
+    );
+    assert!(refuses(&mut world, &[EMAIL]));
 }

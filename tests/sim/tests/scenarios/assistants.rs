@@ -158,6 +158,7 @@ impl Home {
             optional: Vec::new(),
             reason: None,
             benefit: None,
+            lease: None,
         };
         let ask = self.max(ask)?;
         self.does(command::AnswerAsk {
@@ -165,6 +166,7 @@ impl Home {
             only: Vec::new(),
             until,
             mode,
+            lease: None,
             terms: None,
             address: None,
         })
@@ -294,6 +296,7 @@ fn an_assistant_keeps_reading_the_answer_of_the_month_that_it_was_lent() {
         PinAnswers(MonthlyAnswers {
             month,
             values: vec![(answer, Scalar::Integer(band))],
+            typed: Vec::new(),
         })
     };
     home.does(fix(1, 26)).unwrap();

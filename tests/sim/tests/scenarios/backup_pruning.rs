@@ -12,11 +12,12 @@ use allod_protocol::{
     model::{limits::RESTORE_PAUSE, refusal::Code},
     operations::{
         fulfil::Fulfil,
-        pruning::{Pruned, prune},
+        pruning::{Originals, Pruned, prune},
         revision::{self, Revision},
         view,
     },
     peer::{log, relationship::Relationship},
+    record::files::{self, FileInfo},
     step::{
         command::{Direction, Mode},
         table::{Key, Table},
@@ -51,7 +52,7 @@ impl Task for Prune {
     type Output = Option<Pruned>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        prune(tx, self.0)
+        prune(tx, self.0, Originals::ThatFit)
     }
 }
 
@@ -347,4 +348,47 @@ fn each_of_her_changes_is_counted_and_nothing_that_a_peer_does_counts_as_hers() 
             others: 1
         }
     );
+}
+
+/// Stores a file of this size, which is also its fingerprint.
+#[derive(Debug)]
+struct StoreFile(usize);
+
+impl Task for StoreFile {
+    type Output = ();
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        let file = FileInfo {
+            fingerprint: self.0.to_string(),
+            name: "bill.pdf".to_owned(),
+            size_bytes: self.0 as u64,
+        };
+        Ok(files::write_part(tx, &file, 0, &vec![7; self.0])?)
+    }
+}
+
+#[test]
+fn the_largest_original_files_are_left_out_before_anything_that_a_peer_sent() {
+    let mut world = World::seeded(7);
+    let (alice, shop) = world.paired("alice", "shop");
+    write(&mut world, shop, "alice", &"news ".repeat(200));
+    for size_bytes in [120_000, 5_000, 60_000, 45_000] {
+        world.run_ok(alice, StoreFile(size_bytes));
+    }
+
+    for (max_bytes, left_out_from, kept) in [(MAX_BYTES, Some(60_000), 2), (400_000, None, 4)] {
+        let pruned = world
+            .would_answer(alice, Prune(max_bytes))
+            .unwrap()
+            .unwrap();
+        assert!(pruned.peers.is_empty() && pruned.rows.size_bytes() <= max_bytes);
+        assert_eq!(pruned.files_left_out_from_bytes, left_out_from);
+        for table in [Table::Files, Table::FileParts] {
+            let rows = pruned.rows.writes();
+            let count = rows
+                .filter(|(key, _)| Table::from_key(key) == Some(table))
+                .count();
+            assert_eq!(count, kept);
+        }
+    }
 }

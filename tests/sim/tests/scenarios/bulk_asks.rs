@@ -9,7 +9,7 @@ use allod_protocol::{
     sharing::ask_everybody::{
         ASKED_AT_ONCE, BeginRound, CountPage, LastRound, Round, Stage, Tally,
     },
-    step::command::{AskState, Mode, PairingAsk},
+    step::command::{AskState, DeclineAsk, Mode, PairingAsk},
 };
 use allod_sim::{World, network::NodeId};
 
@@ -82,6 +82,7 @@ fn only_those_with_something_new_to_answer_are_asked_and_the_count_says_so_befor
         lending: 1,
         waiting: 1,
         unable: 0,
+        declined: 0,
     };
     assert_eq!(world.run_ok(shop, count("delivery")), (expected, None));
     assert_eq!(
@@ -176,4 +177,37 @@ fn a_full_disk_stops_a_round_and_the_round_says_so() {
         )
         .items;
     assert_eq!(round.tally.asked, sent.len() as u64);
+}
+
+#[test]
+fn whoever_said_no_to_a_purpose_is_left_out_until_she_lends_for_it() {
+    let (mut world, shop, people) = shop_with(3_109, 2);
+    let refuser = people[0];
+    world.set(refuser, "contact/me/email", "ana@example.org");
+    let ask = world.ask(shop, refuser, &["contact/me/email"], &[]);
+    world.settle();
+    world.run_ok(refuser, DeclineAsk { ask, reason: None });
+    world.settle();
+
+    world.run_ok(shop, BeginRound(question("delivery")));
+    world.run_for(A_WHILE);
+    let tally = last(&mut world, shop).tally;
+    assert_eq!((tally.asked, tally.declined), (1, 1));
+    assert_eq!(open_asks(&mut world, refuser), 0);
+
+    let declined = |world: &mut World, purpose| {
+        let count = CountPage {
+            question: question(purpose),
+            tally: Tally::default(),
+            after: None,
+        };
+        world.run_ok(shop, count).0.declined
+    };
+    assert_eq!(declined(&mut world, "marketing"), 0);
+
+    let ask = world.ask(shop, refuser, &["contact/me/email"], &[]);
+    world.settle();
+    world.answer_ask(refuser, &ask, &[]);
+    world.settle();
+    assert_eq!(declined(&mut world, "delivery"), 0);
 }

@@ -424,3 +424,57 @@ fn two_hundred_orders_fit_and_her_lists_have_only_the_latest_that_ended() {
         assert!(it.world.run_ok(node, command::LimitsReached {}).is_empty());
     }
 }
+
+#[test]
+fn an_order_is_lent_on_exactly_her_terms_or_refused() {
+    let mut it = WebShop::new(113_011);
+    let try_tap = |it: &mut WebShop, mode, days, address: &str| {
+        let seen = it.world.scan_checkout(it.alice, &it.code).unwrap();
+        let chosen = CheckIn {
+            mode: Some(mode),
+            until: Some(it.world.wall_clock(it.alice).after(DAY * days)),
+            address: Some(address.parse().unwrap()),
+            ..tap(&seen)
+        };
+        it.world.try_run(it.alice, chosen)
+    };
+    for (mode, days, address, refusal) in [
+        (Mode::Follow, 30, MUM, Refusal::OrderMode {}),
+        (Mode::Reference, 30, HOME, Refusal::OrderMode {}),
+        (Mode::Follow, 91, HOME, Refusal::OrderTooLong { days: 90 }),
+    ] {
+        assert_eq!(try_tap(&mut it, mode, days, address).err(), Some(refusal));
+    }
+
+    let tapped = try_tap(&mut it, Mode::Once, 10, HOME).unwrap();
+    it.world.run_for(ORDER_PATIENCE / 3);
+    let order = it.world.run_ok(it.alice, take_parcel_code(&tapped));
+    it.world.run_ok(it.alice, set_address(HOME, PARIS));
+    it.world.run_for(MINUTE);
+    assert_eq!(it.label(&order).unwrap(), "Alice, 8 rue Haute");
+}
+
+#[test]
+fn removing_a_saved_address_ends_its_order_whole_and_no_other() {
+    let mut it = WebShop::new(113_012);
+    let gift = it.order(MUM);
+    let own = it.order(HOME);
+    assert_eq!(it.label(&gift).unwrap(), "Mum, 18 Weaver Street");
+
+    it.world.remove(it.alice, MUM);
+    it.world.run_for(MINUTE);
+    assert_eq!(it.world.grant_of(it.alice, &gift.grants[0]).state, GrantState::Revoked);
+    assert_eq!(it.label(&gift), None);
+    assert_eq!(it.label(&own).unwrap(), "Alice, 8 rue Haute");
+}
+
+#[test]
+fn taking_one_order_back_names_it_and_the_one_that_goes_on() {
+    let mut it = WebShop::new(113_013);
+    let orders = [it.order(HOME), it.order(HOME)];
+    let [first, second] = orders.each_ref().map(|it| it.order.as_ref().unwrap().code.to_string());
+
+    let revoked = it.world.revoke(it.alice, &orders[0].grants[0]);
+    assert_eq!(revoked.revoked[0].order, Some(first));
+    assert_eq!(revoked.open_orders, [second]);
+}

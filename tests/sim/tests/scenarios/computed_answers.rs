@@ -1,5 +1,5 @@
-//! Tests that a computed answer leaves with one value a month, whoever gets it and whatever is
-//! computed later.
+//! Tests that an answer from imports leaves with one value a month, whoever gets it and whatever is
+//! computed later, and that one from a typed field follows its corrections.
 
 use std::time::Duration;
 
@@ -35,6 +35,7 @@ fn computed(world: &World, node: NodeId, month: i8, kwh: i128) -> MonthlyAnswers
     MonthlyAnswers {
         month,
         values: vec![(ComputedAnswer::EnergyYearly, Scalar::Integer(kwh))],
+        typed: Vec::new(),
     }
 }
 
@@ -211,4 +212,43 @@ fn an_answer_gets_a_grant_of_its_own_and_the_address_beside_it_follows_changes()
         "3000"
     );
     assert_eq!(world.grants(shop, command::Direction::Held).len(), 2);
+}
+
+#[test]
+fn a_corrected_source_corrects_the_next_loan_and_stops_a_rule() {
+    const TYPED: &str = "preference/energy/yearly_kwh";
+    let mut world = World::seeded(3105);
+    let (alice, shop) = world.paired("alice", "shop");
+    let other = world.company("other");
+    world.pair(alice, other);
+    let lend_typed = |world: &mut World, peer, kwh| {
+        let options = GrantOptions {
+            mode: Mode::Once,
+            ..GrantOptions::default()
+        };
+        let grant = world.grant_command(alice, peer, &[YEARLY], &options);
+        let answers = MonthlyAnswers {
+            typed: vec![ComputedAnswer::EnergyYearly],
+            ..computed(world, alice, 1, kwh)
+        };
+        world.run_ok(alice, WithAnswers(answers, grant));
+        world.run_for(Duration::from_secs(60));
+    };
+
+    world.set(alice, TYPED, "13000");
+    lend_typed(&mut world, shop, 13_000);
+    let rule = Rule {
+        lends: true,
+        peer: Some("shop".to_owned()),
+        ..Rule::default()
+    };
+    world.run_ok(alice, AddRule(rule));
+    world.set(alice, TYPED, "3000");
+    world.ask(shop, alice, &[YEARLY], &[]);
+    world.run_for(Duration::from_secs(10));
+    assert_eq!(world.asks(alice)[0].state, AskState::Open);
+
+    lend_typed(&mut world, other, 3_000);
+    assert_eq!(world.text(other, alice, YEARLY), "3000");
+    assert_eq!(world.text(shop, alice, YEARLY), "13000", "it was lent once");
 }

@@ -182,6 +182,7 @@ fn an_ask_for_a_column_shows_and_gives_the_asker_its_own_rows() {
         only: Vec::new(),
         until: None,
         mode: None,
+        lease: None,
         terms: None,
         address: None,
     };

@@ -310,6 +310,7 @@ fn a_person_gives_nothing_and_is_not_asked_to() {
         optional: Vec::new(),
         reason: None,
         benefit: None,
+        lease: None,
     };
     assert_eq!(world.try_run(shop, ask).unwrap_err(), Refusal::GiftAsked {});
 

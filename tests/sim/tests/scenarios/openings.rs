@@ -15,13 +15,13 @@ use allod_protocol::{
     exchanges::check_ins::ReadCard,
     model::{codec::Coded, refusal::Refusal},
     operations::{
-        shared,
+        review, shared,
         shared::{Item, Join, ListUnpublished, MarkPublished},
         view::{ListEntries, ListUndeliveredEnds},
     },
     peer::{
         card_key::ShowCardKey,
-        domain::ManageDomain,
+        domain::{CheckResult, ListedAddresses, ManageDomain, NextCheck, RecordCheck, State},
         pairing::{
             card_check::SiteKey,
             code::{RemoveCode, ReplaceCodes},
@@ -492,10 +492,12 @@ fn a_relay_that_refuses_the_cards_is_shown_with_the_code_until_it_takes_them() {
 }
 
 #[test]
-fn a_phone_that_is_moving_ends_a_loan_that_the_shop_has_not_read() {
+fn a_phone_that_cancels_its_move_ends_a_loan_that_the_shop_has_not_read() {
     let mut street = Street::new(96_031);
     let (alice, lent) = street.waiting_loan();
     street.world.retire(alice);
+    let cancel = allod_protocol::operations::relocation::Relocate::Cancel;
+    street.world.cancel_move(alice, cancel);
     street.world.revoke(alice, &lent.grants[0]);
     street.world.run_for(MINUTE);
     street.world.stop(alice);
@@ -540,6 +542,113 @@ fn a_shop_that_is_restored_before_it_reads_gets_the_loan_only_by_a_new_tap() {
         street.world.run_for(3 * DAY);
         assert!(street.world.run_ok(alice, ListUndeliveredEnds).is_empty());
     }
+}
+
+#[test]
+fn a_restored_shop_withdraws_the_signs_of_the_lost_node_as_soon_as_its_relay_answers() {
+    let mut street = Street::new(113_800);
+    let shop = street.shop;
+    let relay = street.mailbox().0;
+    let backup = street.world.nodes[shop.0].backup();
+    let newer = add_code(&mut street.world, shop, asking(PHONE));
+    street.world.run_for(MINUTE);
+
+    street.world.relays.down.insert(relay.clone());
+    street.world.stop_and_restore(shop, backup);
+    street.world.run_for(MINUTE);
+    let pending = street.world.run_ok(shop, review::List);
+    assert_eq!(pending.relays_with_old_codes, [relay]);
+
+    street.world.relays.down.clear();
+    street.world.run_for(5 * MINUTE);
+    let pending = street.world.run_ok(shop, review::List);
+    assert!(pending.relays_with_old_codes.is_empty());
+
+    let alice = street.phone("alice", "Lyon");
+    for old_sign in [&street.code.text, &newer.text] {
+        assert!(street.world.scan(alice, old_sign).is_err());
+    }
+    street.code = street.world.run_ok(shop, command::Codes {}).remove(0);
+    street.lend(alice);
+    street.world.run_for(MINUTE);
+    assert_eq!(street.city_of(alice).as_deref(), Some("Lyon"));
+}
+
+/// Lets the check that is due find the domain's key beside this card key, and returns the state of
+/// the domain of her only company.
+fn check_site(world: &mut World, customer: NodeId, site: SiteKey) -> State {
+    let check = world.run_ok(customer, NextCheck(None)).expect("a claim");
+    assert!(check.wait.is_zero());
+    let mut listed = ListedAddresses::default();
+    if let SiteKey::Named(key) = site {
+        listed.card_keys.push(key);
+    }
+    world.run_ok(customer, RecordCheck(check, CheckResult::Named, listed));
+    site_state(world, customer)
+}
+
+fn site_state(world: &mut World, customer: NodeId) -> State {
+    let company = world.run_ok(customer, command::Peers {}).remove(0);
+    company.domain.expect("a claim").state
+}
+
+#[test]
+fn a_site_does_not_vouch_for_the_thief_of_a_backup_who_invites_her() {
+    let mut street = Street::with_domain(113_900, Some("shop.example"));
+    let genuine = street.site_of(street.shop);
+    let thief = street.thief();
+    let [alice, bob] = ["alice", "bob"].map(|name| street.world.person(name));
+    street.world.pair(thief, alice);
+    assert_eq!(check_site(&mut street.world, alice, genuine), State::Denied);
+
+    // He does not keep her from the real shop either.
+    let seen = street
+        .world
+        .scan_with_site(alice, &street.code.text, genuine)
+        .unwrap();
+    assert_eq!((&seen.known, &seen.unproven), (&None, &None));
+    street.world.set(alice, CITY, "Lyon");
+    street.world.run_ok(alice, tap(&seen));
+    street.world.run_for(MINUTE);
+    assert_eq!(street.customers().len(), 1);
+
+    // The file of an older company names no card key.
+    street.world.pair(thief, bob);
+    assert_eq!(
+        check_site(&mut street.world, bob, SiteKey::Missing),
+        State::Proven
+    );
+}
+
+#[test]
+fn a_site_vouches_for_an_inviter_before_the_words_are_compared() {
+    let mut street = Street::with_domain(113_901, Some("shop.example"));
+    let site = street.site_of(street.shop);
+    let alice = street.world.person("alice");
+    let (_, invitation) = street.world.invitation(street.shop);
+    street.world.accept_invitation(alice, &invitation);
+    assert_eq!(check_site(&mut street.world, alice, site), State::Proven);
+}
+
+#[test]
+fn a_new_card_key_is_checked_at_once_and_then_often_until_the_site_names_it() {
+    let mut street = Street::with_domain(113_902, Some("shop.example"));
+    let old = street.site_of(street.shop);
+    let alice = street.world.person("alice");
+    street.world.pair(street.shop, alice);
+    street.world.set(alice, CITY, "Lyon");
+    street.world.grant(alice, street.shop, [CITY]);
+    assert_eq!(check_site(&mut street.world, alice, old), State::Proven);
+
+    street.world.run_ok(street.shop, ReplaceCodes);
+    street.world.run_for(MINUTE);
+    assert_eq!(site_state(&mut street.world, alice), State::Checking);
+    for _ in 0..12 {
+        assert_eq!(check_site(&mut street.world, alice, old), State::Gone);
+        street.world.run_for(10 * MINUTE);
+    }
+    let new = street.site_of(street.shop);
+    assert_eq!(check_site(&mut street.world, alice, new), State::Proven);
 }
 
 #[test]

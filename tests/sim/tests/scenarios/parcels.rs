@@ -303,6 +303,7 @@ fn a_second_yes_goes_where_the_order_went_and_she_chooses_if_that_is_unknown() {
         only: Vec::new(),
         until: None,
         mode: None,
+        lease: None,
         terms: None,
         address: None,
     };

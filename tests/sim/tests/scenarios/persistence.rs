@@ -5,7 +5,6 @@ use allod_protocol::{
     model::{
         codec::Coded,
         limits::{FIELDS_PER_RECORD_MAX, VALUE_MAX_BYTES},
-        path::RecordPath,
         refusal::Refusal,
     },
     operations::view,
@@ -17,7 +16,7 @@ use allod_protocol::{
     step::{
         command::Page,
         secret::StoredKey,
-        table::{EntryPart, Key, Table},
+        table::{EntryPart, Key},
         tx::Tx,
     },
     wire::body::entry_aad,
@@ -258,12 +257,7 @@ fn a_check_goes_through_the_logs_of_before_a_restore_too() {
 
 #[test]
 fn a_check_counts_the_records_too() {
-    let lost = found_after(|tx, _| {
-        let record: RecordPath = "contact/me".parse().unwrap();
-        let packs = Key::table(Table::RecordPacks).join(&tx.record_tag(&record)[..1]);
-        let (key, _) = tx.scan_raw(&packs, None, 1).unwrap().remove(0);
-        tx.delete(&key);
-    });
+    let lost = found_after(|tx, _| tx.delete(&Key::meta("counts")));
     assert_eq!(lost, ["verify-counts"]);
 }
 

@@ -142,6 +142,7 @@ fn answer_with(world: &mut World, alice: NodeId, shop: NodeId, record: Option<&s
         only: Vec::new(),
         until: None,
         mode: None,
+        lease: None,
         terms: None,
         address: record.map(|record| record.parse().unwrap()),
     };
@@ -779,6 +780,7 @@ fn an_answer_that_lends_no_line_changes_no_address() {
         only: Vec::new(),
         until: None,
         mode: None,
+        lease: None,
         terms: None,
         address: Some(OFFICE.parse().unwrap()),
     };

@@ -601,6 +601,7 @@ fn a_delicate_thing_is_lent_only_by_name_and_an_answer_only_once() {
 
     let answers = MonthlyAnswers {
         month,
+        typed: Vec::new(),
         values: vec![(
             ComputedAnswer::IncomeMonthly,
             Scalar::Text("2000 EUR".into()),

@@ -174,6 +174,7 @@ fn only_what_she_lends_is_named_and_only_until_its_end() {
             only,
             until,
             mode: None,
+            lease: None,
             terms: None,
             address: None,
         },

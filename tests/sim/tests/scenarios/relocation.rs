@@ -5,8 +5,16 @@ use std::time::Duration;
 use allod_protocol::{
     model::refusal::{Code, Refusal},
     operations::relocation::{Relocate, Stage},
-    peer::relays::{ManageRelays, Relay},
-    step::command::{self, Delivery, GrantState, NodeKind, PeerState},
+    peer::{
+        domain::ManageDomain,
+        relays::{ManageRelays, Relay},
+    },
+    step::{
+        command::{
+            self, GrantState, NodeKind, OwnCheckInView, ParcelOutcome, PeerState, ReadParcel,
+        },
+        table::Table,
+    },
 };
 use allod_sim::{
     World,
@@ -14,12 +22,16 @@ use allod_sim::{
     network::NodeId,
     node::Reach,
     relay::url,
+    scanning::checkout_code,
     scenario::{GrantOptions, set},
 };
+
+use super::postal_addresses::{LYON, set_address};
 
 const CITY: &str = "contact/me/city";
 const PHONE: &str = "contact/me/phone";
 const MINUTE: Duration = Duration::from_secs(60);
+const DAY: Duration = Duration::from_secs(86_400);
 
 /// Ana, who lends her city, and the shop. They meet directly, or only at a relay.
 fn lending(seed: u64, is_through_relay: bool) -> (World, NodeId, NodeId, String) {
@@ -66,6 +78,26 @@ fn revoke(grant: &str) -> command::RevokeGrant {
     }
 }
 
+fn revoke_all(peer: &str) -> command::RevokePeer {
+    command::RevokePeer {
+        peer: peer.into(),
+        selectors: Vec::new(),
+    }
+}
+
+fn forget(peer: &str) -> command::Forget {
+    command::Forget { peer: peer.into() }
+}
+
+fn has_label(world: &mut World, shop: NodeId, order: &OwnCheckInView) -> bool {
+    let read = ReadParcel {
+        code: order.order.as_ref().unwrap().code,
+        order: order.grants[0].clone(),
+        recipient: None,
+    };
+    matches!(world.try_run(shop, read), Ok(ParcelOutcome::Label(_)))
+}
+
 #[test]
 fn a_person_goes_on_at_once_while_her_old_device_still_runs() {
     for is_through_relay in [false, true] {
@@ -108,7 +140,7 @@ fn a_company_moves_and_reads_what_was_lent_and_what_changed_meanwhile() {
 
 #[test]
 fn a_retired_home_reads_its_own_data_and_refuses_all_changes_also_after_a_crash() {
-    let (mut world, ana, shop, _) = lending(9_403, false);
+    let (mut world, ana, shop, grant) = lending(9_403, false);
     world.retire(ana);
     world.retire(shop);
     world.crash(ana);
@@ -127,6 +159,9 @@ fn a_retired_home_reads_its_own_data_and_refuses_all_changes_also_after_a_crash(
         world.try_run(ana, lend).err(),
         world.try_run(ana, add_relay).err(),
         world.try_run(ana, begin).err(),
+        world.try_run(ana, revoke(&grant)).err(),
+        world.try_run(ana, revoke_all("shop")).err(),
+        world.try_run(ana, forget("shop")).err(),
         // The use of a lent value could never be reported.
         world.read(shop, ana, CITY).err(),
     ];
@@ -137,105 +172,145 @@ fn a_retired_home_reads_its_own_data_and_refuses_all_changes_also_after_a_crash(
 }
 
 #[test]
-fn a_revocation_by_the_old_device_arrives_and_forks_no_log_even_if_the_copy_lacks_it() {
-    for is_through_relay in [false, true] {
-        let (mut world, ana, shop, grant) = lending(9_404, is_through_relay);
-        world.grant(ana, shop, [PHONE]);
-        world.run_for(MINUTE);
-        let copy = world.retire(ana);
+fn a_mistaken_revocation_is_refused_for_its_mistake_so_that_it_cancels_no_move() {
+    let (mut world, ana, _, grant) = lending(9_404, false);
+    world.revoke(ana, &grant);
+    world.retire(ana);
 
-        let (view, told) = world.run_with_delivery(ana, revoke(&grant)).unwrap();
-        assert!(view.moving && told[0].state != Delivery::Queued, "{told:?}");
-        world.run_for(10 * MINUTE);
-        assert_eq!(world.refused(shop, ana, CITY), Code::Revoked);
-
-        // The new device writes other entries at the same places of the log.
-        let new = new_device(&mut world, ana, copy);
-        let departure = world.run_ok(ana, Relocate::Arrive(1)).unwrap();
-        assert_eq!(departure.stage, Stage::Arrived { copy: 1 });
-        assert_eq!(departure.missed_revocations(), ["shop"]);
-        world.set(new, PHONE, "0699");
-        world.run_for(10 * MINUTE);
-        assert_eq!(world.text(shop, ana, PHONE), "0699");
-        assert_eq!(world.refused(shop, ana, CITY), Code::Revoked);
-        assert_undisturbed(&mut world, new, shop);
+    let not_lent = command::RevokePeer {
+        peer: "shop".into(),
+        selectors: vec![PHONE.parse().unwrap()],
+    };
+    let refusals = [
+        world.try_run(ana, revoke(&grant)).err(),
+        world.try_run(ana, not_lent).err(),
+        world.try_run(ana, revoke_all("shpo")).err(),
+        world.try_run(ana, forget("shpo")).err(),
+    ];
+    for refusal in refusals {
+        assert_ne!(refusal.unwrap(), Refusal::Moving {});
     }
 }
 
 #[test]
-fn a_later_copy_holds_the_revocation_and_the_old_device_is_then_past_changing() {
-    let (mut world, ana, shop, grant) = lending(9_405, false);
-    let other_grant = world.grant(ana, shop, [PHONE]);
-    world.retire(ana);
-    world.stop(shop);
-    world.revoke(ana, &grant);
-    let copy = world.nodes[ana.0].disk.clone();
-
-    let departure = world.run_ok(ana, Relocate::Arrive(2)).unwrap();
-    assert_eq!(departure.stage, Stage::Erasing);
-    let over = Some(Refusal::HasMoved {});
-    assert_eq!(world.try_run(ana, revoke(&other_grant)).err(), over);
-    assert_eq!(world.try_run(ana, Relocate::Cancel).err(), over);
-    world.stop(ana);
-
-    let new = new_device(&mut world, ana, copy);
-    world.start(shop);
-    world.run_for(10 * MINUTE);
-    assert_eq!(world.grant_of(new, &grant).state, GrantState::Revoked);
-    assert_eq!(world.refused(shop, ana, CITY), Code::Revoked);
-}
-
-#[test]
-fn the_old_devices_recall_does_not_replace_that_of_the_new_one() {
-    let (mut world, ana, shop, grant) = lending(9_406, true);
-    let other_grant = world.grant(ana, shop, [PHONE]);
-    world.run_for(MINUTE);
-    world.stop(shop);
-    world.retire(ana);
-    world.revoke(ana, &grant);
-    world.run_for(MINUTE);
-    let slots = |world: &World| {
-        world
-            .relays
-            .mailboxes
-            .values()
-            .map(|slots| slots.len())
-            .sum::<usize>()
-    };
-    let slots_of_old_device = slots(&world);
-
-    let copy = world.nodes[ana.0].disk.clone();
-    let new = new_device(&mut world, ana, copy);
-    world.retire(new);
-    world.revoke(new, &other_grant);
-    world.run_for(MINUTE);
-    world.stop(new);
-    assert!(slots(&world) > slots_of_old_device);
-
-    // At each start the old device posts its recall again, which names only the first loan.
-    world.crash(ana);
-    world.start(ana);
-    world.run_for(MINUTE);
-    world.start(shop);
-    world.run_for(MINUTE);
-    assert_eq!(world.refused(shop, ana, PHONE), Code::Revoked);
-}
-
-#[test]
-fn after_a_cancelled_move_the_home_goes_on_with_what_it_revoked() {
+fn the_copy_carries_an_unsent_revocation_and_the_old_device_is_then_past_changing() {
     for is_through_relay in [false, true] {
-        let (mut world, ana, shop, grant) = lending(9_407, is_through_relay);
-        world.grant(ana, shop, [PHONE]);
-        world.retire(ana);
+        let (mut world, ana, shop, grant) = lending(9_405, is_through_relay);
+        world.stop(shop);
+        world.set_relay_down("one", true);
         world.revoke(ana, &grant);
+        let copy = world.retire(ana);
 
-        assert!(world.run_ok(ana, Relocate::Cancel).is_none());
-        world.stop(ana);
-        world.start(ana);
-        world.set(ana, PHONE, "0699");
+        // The old device sends nothing, although it could.
+        world.set_relay_down("one", false);
+        world.start(shop);
+        world.run_for(60 * MINUTE);
+        assert_eq!(world.peek(shop, ana, CITY).unwrap(), "Paris");
+        assert!(*world.nodes[ana.0].disk.rows() == *copy.rows());
+
+        let new = new_device(&mut world, ana, copy);
+        let departure = world.run_ok(ana, Relocate::Arrive(1)).unwrap();
+        assert_eq!(departure.stage, Stage::Erasing);
+        for cancellation in [Relocate::Cancel, Relocate::CancelByForce] {
+            let refusal = world.try_run(ana, cancellation).err();
+            assert_eq!(refusal, Some(Refusal::HasMoved {}));
+        }
+
         world.run_for(10 * MINUTE);
-        assert_eq!(world.text(shop, ana, PHONE), "0699");
+        assert_eq!(world.grant_of(new, &grant).state, GrantState::Revoked);
         assert_eq!(world.refused(shop, ana, CITY), Code::Revoked);
-        assert_undisturbed(&mut world, ana, shop);
+    }
+}
+
+#[test]
+fn a_long_move_leaves_the_order_that_a_sleeping_shop_has_not_read() {
+    for is_cancelled in [false, true] {
+        let mut world = World::seeded(9_406);
+        let shop = world.company("shop");
+        world.add_relay(shop, "one");
+        world.run_ok(shop, ManageDomain::Prove("shop.example".to_owned()));
+        let code = world.run_ok(shop, checkout_code()).text;
+        let ana = world.person_behind_nat("ana");
+        world.set(ana, "contact/me/name", "Ana");
+        world.run_ok(ana, set_address("contact/me", LYON));
+        world.settle();
+
+        world.stop(shop);
+        let kept = world.order(ana, &code, Some("contact/me"));
+        let ended = world.order(ana, &code, Some("contact/me"));
+        world.revoke(ana, &ended.grants[0]);
+        let copy = world.retire(ana);
+        world.run_for(2 * DAY);
+        world.crash(ana);
+        world.start(ana);
+        world.run_for(DAY);
+
+        world.start(shop);
+        world.run_for(11 * DAY);
+        assert!(has_label(&mut world, shop, &kept));
+        assert!(!has_label(&mut world, shop, &ended));
+
+        let hers = if is_cancelled {
+            world.cancel_move(ana, Relocate::Cancel);
+            ana
+        } else {
+            new_device(&mut world, ana, copy)
+        };
+        world.run_for(10 * MINUTE);
+        world.revoke(hers, &kept.grants[0]);
+        world.run_for(10 * MINUTE);
+        assert!(!has_label(&mut world, shop, &kept));
+    }
+}
+
+#[test]
+fn a_revocation_after_a_cancelled_move_withdraws_the_value_that_waits_at_the_relay() {
+    let (mut world, ana, shop, _) = lending(9_407, true);
+    let cells_before = world.rows(shop, Table::Cells);
+    world.stop(shop);
+    let grant = world.grant(ana, shop, [PHONE]);
+    world.run_for(MINUTE);
+    world.retire(ana);
+    world.cancel_move(ana, Relocate::Cancel);
+    world.revoke(ana, &grant);
+    world.run_for(MINUTE);
+
+    world.start(shop);
+    let end_us = world.now_us + 600_000_000;
+    while world.step_before(end_us) {
+        assert_eq!(world.rows(shop, Table::Cells), cells_before);
+    }
+    assert_eq!(world.refused(shop, ana, PHONE), Code::Revoked);
+
+    world.set(ana, CITY, "Lyon");
+    world.run_for(10 * MINUTE);
+    assert_eq!(world.text(shop, ana, CITY), "Lyon");
+    assert_undisturbed(&mut world, ana, shop);
+}
+
+#[test]
+fn after_a_forced_cancel_a_peer_is_unheard_until_it_has_answered() {
+    for is_through_relay in [false, true] {
+        let (mut world, ana, shop, _) = lending(9_408, is_through_relay);
+        world.stop(shop);
+        world.retire(ana);
+        world.cancel_move(ana, Relocate::Cancel);
+        assert!(!world.is_unheard_since_forced_cancel(ana));
+
+        // What the shop has posted before the cancellation is no answer.
+        world.retire(ana);
+        world.start(shop);
+        world.set_about(shop, "order/1/state", "ready", "ana");
+        world.grant(shop, ana, ["order/1/state"]);
+        world.run_for(MINUTE);
+        world.stop(shop);
+        world.run_for(10 * MINUTE);
+        world.cancel_move(ana, Relocate::CancelByForce);
+        world.run_for(10 * MINUTE);
+        assert!(world.is_unheard_since_forced_cancel(ana));
+
+        world.start(shop);
+        world.run_for(60 * MINUTE);
+        assert!(!world.is_unheard_since_forced_cancel(ana));
     }
 }

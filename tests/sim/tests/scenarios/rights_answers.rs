@@ -426,9 +426,10 @@ fn an_erasure_says_what_went_what_stays_why_and_until_when() {
     );
 
     let id = ask(&mut world, alice, "shop", Right::Erase, &[]);
-    world
-        .try_run(shop, answer(id, RequestStep::Partly, &[]))
-        .unwrap();
+    assert!(matches!(
+        world.try_run(shop, answer(id, RequestStep::Partly, &[])),
+        Err(Refusal::KeepWhat { .. })
+    ));
     assert!(
         stored(&world, shop, "order/7/total").is_some(),
         "a partial answer that names nothing erases nothing"

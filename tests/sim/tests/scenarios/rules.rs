@@ -86,6 +86,7 @@ impl Night {
                 optional: Vec::new(),
                 reason: None,
                 benefit: None,
+                lease: None,
             },
         );
         self.world.run_for(Duration::from_secs(10));

@@ -14,12 +14,12 @@ use allod_protocol::{
     },
     model::{
         refusal::Refusal,
-        relay::{Area, Category, QuoteRequestId},
+        relay::{Area, Category, Proxy, QuoteRequestId},
     },
     peer::{
         domain::ManageDomain,
         relationship::Relationship,
-        relays::{ManageRelays, Relay},
+        relays::{self, ManageRelays, Relay},
     },
     sharing::terms::sets::SetsTask,
     step::{
@@ -698,4 +698,63 @@ fn a_standing_offer_is_signed_anew_for_other_relays_and_withdrawn_from_the_board
     };
     assert_eq!((all.len(), gone.at), (2, second.offer.issued));
     assert_eq!(world.run_ok(volt, offers::ListStandingOffers).len(), 1);
+}
+
+#[test]
+fn an_offer_is_withdrawn_from_a_market_that_is_left_through_its_proxy_and_stays_at_the_others() {
+    for is_removed in [true, false] {
+        let mut world = World::seeded(113_500);
+        let shop = seller(&mut world, "shop");
+        let mut market = Relay {
+            url: url("three"),
+            proxy: Some(Proxy::new("socks5://shop:secret@127.0.0.1:9050")),
+            sells: vec![Category::Energy],
+            areas: Area::parse("FR").into_iter().collect(),
+        };
+        let ours = world.run_ok(shop, ManageRelays::Add(market.clone()));
+        let access = relays::access_for(&ours, &market.url);
+        let first = standing(&mut world, shop);
+
+        market.sells.clear();
+        market.proxy = Some(Proxy::new("socks5://127.0.0.1:9050"));
+        let expected = if is_removed {
+            world.run_ok(shop, ManageRelays::Remove(url("three")));
+            access
+        } else {
+            world.run_ok(shop, ManageRelays::Add(market.clone()));
+            market.access()
+        };
+
+        // The market is down, and the shop restarts before it tries again.
+        world.run_ok(shop, offers::ListPostings(None));
+        world.stop(shop);
+        world.start(shop);
+        let (postings, _) = world.run_ok(shop, offers::ListPostings(None));
+        let [stays, leaves] = postings.try_into().unwrap();
+        let (Ok(Post::Offer(renewed)), Ok(Post::Withdrawal(withdrawal))) =
+            (Post::decode(&stays.post), Post::decode(&leaves.post))
+        else {
+            panic!("an offer and a withdrawal")
+        };
+        assert_eq!((stays.relay.url, leaves.relay), (url("two"), expected));
+        assert!(first.offer.issued <= withdrawal.at && withdrawal.at < renewed.offer.issued);
+
+        posts(&mut world, shop);
+        assert!(posts(&mut world, shop).is_empty());
+    }
+}
+
+#[test]
+fn a_withdrawal_that_waits_still_goes_to_a_market_that_is_then_removed() {
+    let mut world = World::seeded(113_501);
+    let shop = seller(&mut world, "shop");
+    standing(&mut world, shop);
+    let mut shorter = offer(&world, shop, "Flat");
+    shorter.until = shorter.until.before(MINUTE);
+    world.run_ok(shop, offers::PublishOffer(shorter));
+    world.run_ok(shop, ManageRelays::Remove(url("two")));
+
+    let posted = posts(&mut world, shop);
+    let is_withdrawal = |post: &[u8]| matches!(Post::decode(post), Ok(Post::Withdrawal(_)));
+    assert!(posted.len() == 2 && posted.iter().all(|(_, post)| is_withdrawal(post)));
 }

@@ -52,7 +52,7 @@ fn file(world: &World, shards: &[NodeId]) -> ListedAddresses {
     ListedAddresses {
         addresses: shards.concat(),
         shards,
-        counter: Vec::new(),
+        ..ListedAddresses::default()
     }
 }
 

@@ -217,6 +217,7 @@ fn the_terms_of_an_ask_are_its_one_counter_offer_and_hold_for_it_alone() {
             optional: Vec::new(),
             reason: None,
             benefit: None,
+            lease: None,
         },
     );
     let ask = world.asks(alice).remove(0).ask;
@@ -226,6 +227,7 @@ fn the_terms_of_an_ask_are_its_one_counter_offer_and_hold_for_it_alone() {
         only: Vec::new(),
         until: None,
         mode: None,
+        lease: None,
         terms: None,
         address: None,
     };

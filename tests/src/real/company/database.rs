@@ -78,6 +78,13 @@ impl Database {
         )
     }
 
+    /// Whether the store is in the format that this program writes.
+    pub fn has_current_format(&self) -> bool {
+        let query = "SELECT version::text FROM allod_store.format";
+        let found = Session::to(&self.url).and_then(|session| session.column(query));
+        found == Some(vec![allod_upgrade::CURRENT.postgres.to_string()])
+    }
+
     /// Whether the mirror has this view.
     pub fn has_view(&self, name: &str) -> bool {
         Session::to(&self.url)

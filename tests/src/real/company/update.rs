@@ -3,7 +3,7 @@
 //! Its customers change and revoke all the while, and every second one stays on the older program.
 //! Between the two shards the company runs both programs on one store and one mirror. Each handover
 //! has a purge that the older writer began, and that the newer one must not confirm before the
-//! mirror's row is gone.
+//! mirror's row is gone. If the store's format rises, all nodes are first updated at once.
 
 use std::{path::Path, time::Instant};
 
@@ -29,6 +29,9 @@ impl Scene<'_> {
                 .any(|ledger| ledger.loans.iter().any(|loan| loan.stage == Stage::Purged))
                 .then_some(()))
         })?;
+        if !self.database.has_current_format() {
+            update_all_at_once(fleet, exe)?;
+        }
         for shard in 0..SHARDS {
             let began = Instant::now();
             self.update_shard(fleet, shard, exe)
@@ -90,4 +93,14 @@ impl Scene<'_> {
         }
         Ok(())
     }
+}
+
+/// Stops all homes, standbys first, and starts them with the program `exe`, which upgrades the store.
+fn update_all_at_once(fleet: &mut Fleet, exe: &Path) -> Result<(), String> {
+    for shard in 0..SHARDS {
+        let writer = fleet.writer(shard)?;
+        fleet.stop(writer ^ 1)?;
+        fleet.stop(writer)?;
+    }
+    (0..2 * SHARDS).try_for_each(|home| fleet.start_as(home, exe))
 }

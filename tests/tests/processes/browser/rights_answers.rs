@@ -23,7 +23,7 @@ fn requests_and_gifts_on_both_sides() {
         browser.go(path);
         browser.audit_screen(name);
     };
-    shop.run("lend alice order/7/item --purpose care --mode give --yes");
+    shop.run("lend alice order/7/title --purpose care --mode give --yes");
     let [access, rectify] =
         ["access", "rectify contact/me/city"].map(|what| asks(&alice, &shop, what));
     enter(&shop);

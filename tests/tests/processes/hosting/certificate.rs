@@ -116,6 +116,16 @@ fn a_relay_gets_its_certificate_and_keeps_it_over_a_restart() {
 
     let _serving = authority.serve(&relay, port);
     assert_eq!(authority.accepted_chain(port), Some(chain));
+
+    // Another authority on the same host has not issued it.
+    assert!(allod_relay::has_certificate(
+        &relay.home,
+        &authority.directory
+    ));
+    assert!(!allod_relay::has_certificate(
+        &relay.home,
+        "https://localhost/other"
+    ));
 }
 
 #[test]
@@ -147,7 +157,7 @@ fn a_relay_that_the_authority_cannot_reach_says_why_and_serves_nothing() {
         allod_relay::certificate_problem(&relay.home)
     });
     assert!(why.contains("Failed to connect"), "{why}");
-    assert!(serving.is_alive() && !allod_relay::has_certificate(&relay.home));
+    assert!(serving.is_alive() && !allod_relay::has_certificate(&relay.home, &authority.directory));
     let plain = format!("http://localhost:{port}/ready");
     assert_eq!(curl(&authority.issuing_root, &plain, &[]), None);
 }

@@ -114,14 +114,15 @@ fn a_new_phone_scans_the_code_after_the_old_one_has_cancelled_once_and_taken_bac
     old.audit_screen("phone-move-taken-back");
     counter.shop.wait_for_refusal(STREET, &customer, "revoked");
 
-    jump(&old, "/");
+    // Taking back has cancelled that move.
+    begin();
     old.find(".qr");
     old.save_screenshot(&new.camera);
     new.follow("[data-camera] button");
     new.wait_for_text("#said", "has moved here");
     jump(&new, "/data/contact/me");
     new.wait_for_text("main", "Valparaiso");
-    old.find("#erased, form[action^='/settings/move/erase']");
+    old.find("#erased");
 }
 
 #[test]

@@ -7,7 +7,7 @@ use allod_protocol::{
     model::{
         codec::Coded,
         id::OutboundId,
-        relay::{RelayAccess, RelayUrl},
+        relay::{MailboxName, RelayAccess, RelayUrl},
     },
     step::{effect::OwnMailbox, event::Event},
     wire::card::{CardAddress, FiledCard},
@@ -25,6 +25,7 @@ pub struct Filings(Vec<Filing>);
 struct Filing {
     outbound_id: OutboundId,
     mailbox: OwnMailbox,
+    counter: Option<MailboxName>,
     address: CardAddress,
     /// Its bytes, until it is sent.
     unsent: Option<Vec<u8>>,
@@ -36,6 +37,7 @@ impl Filings {
         &mut self,
         outbound_id: OutboundId,
         mailbox: OwnMailbox,
+        counter: Option<MailboxName>,
         card: Vec<u8>,
         out: &mut Output,
     ) {
@@ -49,6 +51,7 @@ impl Filings {
         self.0.push(Filing {
             outbound_id,
             mailbox,
+            counter,
             address: filed.filing.address,
             unsent: Some(card),
         });
@@ -101,6 +104,7 @@ impl Filings {
                 let call = Call::FileCard {
                     outbound_id: filing.outbound_id,
                     secret: filing.mailbox.secret.clone(),
+                    counter: filing.counter,
                     card,
                 };
                 out.calls.push((filing.mailbox.relay.clone(), call));

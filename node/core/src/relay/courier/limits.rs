@@ -98,9 +98,8 @@ pub const REOPEN_AFTER: Duration = Duration::from_secs(5);
 pub const PAUSE_AFTER_REFUSED_OPEN: Duration = Duration::from_secs(60);
 /// How long a refused counter or pass waits. Its limit lasts for the rest of the day.
 pub const PAUSE_AFTER_REFUSED_RESERVATION: Duration = Duration::from_secs(3_600);
-/// How long failed dials are held back for the first read of a peer's mailbox. The engine's first
-/// read of lent values waits as long for a peer.
-pub const FIRST_READ_TIMEOUT: Duration = Duration::from_secs(2);
+/// How long the engine's reads of lent values wait for a relay that does not answer.
+pub const SILENCE_MAX: Duration = Duration::from_secs(10);
 
 /// Cards that are on their way to one relay at a time.
 pub const CONCURRENT_FILINGS_MAX: usize = 8;

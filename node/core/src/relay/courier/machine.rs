@@ -58,6 +58,8 @@ pub struct Courier {
     /// The relayed posts that are on their way to a mailbox, or wait for the one before them.
     uploads: Vec<Upload>,
     filings: Filings,
+    /// The engine's request to read all relays to their end, until it is answered.
+    catch_up: Option<OutboundId>,
     rng: Box<dyn CryptoRng + Send>,
 }
 
@@ -91,6 +93,7 @@ impl Courier {
             pending_answers: BTreeMap::new(),
             uploads: Vec::new(),
             filings: Filings::default(),
+            catch_up: None,
             rng,
         }
     }
@@ -136,6 +139,12 @@ impl Courier {
                 self.dials.start(outbound_id, direct, routes, now);
             }
             RelayAction::Open(own_mailbox) => self.open_mailbox(own_mailbox, now),
+            RelayAction::CatchUp { outbound_id } => {
+                self.catch_up = Some(outbound_id);
+                for state in self.relays.values_mut() {
+                    state.begin_catch_up(now, &mut self.out);
+                }
+            }
             RelayAction::Create(own_mailbox) => {
                 relay_state(&mut self.relays, &own_mailbox.relay, &mut *self.rng, now)
                     .assume_missing(&own_mailbox.secret, now);
@@ -166,8 +175,23 @@ impl Courier {
             RelayAction::PublishCard {
                 outbound_id,
                 mailbox,
+                counter,
                 card,
-            } => self.filings.push(outbound_id, mailbox, card, &mut self.out),
+            } => self
+                .filings
+                .push(outbound_id, mailbox, counter, card, &mut self.out),
+            RelayAction::WithdrawCards {
+                outbound_id,
+                mailbox,
+                codes,
+            } => {
+                let call = Call::WithdrawCards {
+                    outbound_id,
+                    kept: mailbox.secret.name(),
+                    codes,
+                };
+                self.out.calls.push((mailbox.relay, call));
+            }
             RelayAction::DeleteOpening { mailbox, post } => {
                 if let Some(state) = self.relays.get_mut(&mailbox.relay.url) {
                     state.openings.delete(mailbox.secret, post);
@@ -332,6 +356,13 @@ impl Courier {
                 self.filings
                     .on_filed(relay, outbound_id, result.is_ok(), &mut self.out);
             }
+            Outcome::CardsWithdrawn {
+                outbound_id,
+                result,
+            } => self.out.events.push_back(match result {
+                Ok(()) => Event::PostStored { outbound_id },
+                Err(_) => Event::Failed { outbound_id },
+            }),
             Outcome::Deleted { deletion, result } => {
                 if let Some(state) = self.relays.get_mut(relay) {
                     state.openings.on_deleted(deletion, &result, now);
@@ -543,6 +574,7 @@ impl Courier {
             relays: places,
             links,
             dials,
+            catch_up,
             rng,
             ..
         } = self;
@@ -575,18 +607,19 @@ impl Courier {
             state.openings.advance(&state.access, now, out);
             if out.events.len() < PENDING_EVENTS_MAX {
                 state.start_read(now, out);
+                state.give_up_if_silent(now, out);
             }
         }
 
         links.0.retain(|_, link| link.advance(now, out));
         places.retain(|_, state| !state.mailboxes.is_empty());
 
-        // A failed dial lets the engine serve lent values, which an unread relayed post may revoke.
-        if !places
-            .values()
-            .any(|state| state.awaits_first_read(now, out))
+        dials.report_finished(out);
+
+        if !places.values().any(RelayState::is_catching_up)
+            && let Some(outbound_id) = catch_up.take()
         {
-            dials.report_finished(out);
+            out.events.push_back(Event::CaughtUp { outbound_id });
         }
         out.wake.take().unwrap_or(now + SLEEP_MAX)
     }

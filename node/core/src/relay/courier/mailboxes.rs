@@ -24,8 +24,8 @@ use allod_protocol::{
 
 use super::{
     limits::{
-        CALLS_RATE, FIRST_READ_TIMEOUT, INTERRUPT_INTERVAL, MAILBOX_CLOSE_DELAY,
-        PAUSE_AFTER_REFUSED_OPEN, PAUSE_MAX, PAUSE_MIN, READS_RATE, REOPEN_AFTER, STRAYS_RATE,
+        CALLS_RATE, INTERRUPT_INTERVAL, MAILBOX_CLOSE_DELAY, PAUSE_AFTER_REFUSED_OPEN, PAUSE_MAX,
+        PAUSE_MIN, READS_RATE, REOPEN_AFTER, SILENCE_MAX, STRAYS_RATE,
     },
     messages::{Call, MailboxPair, Output},
     openings::OpeningChores,
@@ -155,10 +155,10 @@ pub struct RelayState {
     to_open: BTreeMap<Priority, BTreeSet<(Instant, MailboxName)>>,
     /// The mailboxes that serve nobody.
     unserved: BTreeSet<MailboxName>,
-    /// The mailboxes that may hold a revocation and have not been read yet, which are awaited until
-    /// `first_read_deadline`. They are the peers', and that for openings.
+    /// The peers' mailboxes and that for openings, until each has been read once.
     unread: BTreeSet<MailboxName>,
-    first_read_deadline: Instant,
+    /// While the engine waits for the end of all mailboxes: until when an answer is awaited.
+    catch_up_deadline: Option<Instant>,
     is_opening: bool,
     /// Whether the relay has answered since the last failure or change of the network.
     has_answered: bool,
@@ -190,7 +190,7 @@ impl RelayState {
             to_open: BTreeMap::new(),
             unserved: BTreeSet::new(),
             unread: BTreeSet::new(),
-            first_read_deadline: now,
+            catch_up_deadline: None,
             is_opening: false,
             has_answered: false,
             failures: 0,
@@ -236,7 +236,6 @@ impl RelayState {
 
         if needs_naming && matches!(serves, MailboxAudience::Peer(_) | MailboxAudience::Openings) {
             self.unread.insert(name);
-            self.first_read_deadline = now + FIRST_READ_TIMEOUT;
         }
 
         let MailboxAudience::Peer(peer) = serves else {
@@ -525,7 +524,10 @@ impl RelayState {
             }
         }
 
-        let has_work = self.has_mailbox_to_name() || self.cursor.is_some() || !self.has_answered;
+        let has_work = self.has_mailbox_to_name()
+            || self.cursor.is_some()
+            || !self.has_answered
+            || self.is_catching_up();
         if self.mailboxes.is_empty() || !has_work || !out.is_due(self.read_at, now) {
             return;
         }
@@ -560,7 +562,7 @@ impl RelayState {
             forgotten.push(name);
         }
 
-        let mode = if named.is_empty() && self.has_answered {
+        let mode = if named.is_empty() && self.has_answered && !self.is_catching_up() {
             ReadMode::LongPoll
         } else {
             ReadMode::Probe
@@ -576,6 +578,11 @@ impl RelayState {
         } else {
             TrackingChanges::default()
         };
+
+        // A wait for our own engine is no silence of the relay.
+        if self.is_catching_up() && self.failures == 0 {
+            self.catch_up_deadline = Some(now + SILENCE_MAX);
+        }
 
         let number = out.next_number();
         let reader = Reader {
@@ -654,7 +661,11 @@ impl RelayState {
         for name in mail.missing.iter().filter_map(|name| from_hex(name)) {
             self.mark_missing(MailboxName(name), out);
         }
-        Ok(self.take_pages(mail.mailboxes, &read.named))
+        let pages = self.take_pages(mail.mailboxes, &read.named);
+        if self.is_catching_up() {
+            self.continue_catch_up(&pages, now);
+        }
+        Ok(pages)
     }
 
     /// Notes that the relay has read a mailbox that we named. It is open unless the answer lists it
@@ -744,11 +755,41 @@ impl RelayState {
         }
     }
 
-    /// Whether a peer's mailbox has not been read yet since we began to watch it, and
-    /// [`FIRST_READ_TIMEOUT`] has not passed. It may hold a stored message, such as a revocation,
-    /// that the engine should see first.
-    pub fn awaits_first_read(&self, now: Instant, out: &mut Output) -> bool {
-        !self.unread.is_empty() && !out.is_due(self.first_read_deadline, now)
+    /// Begins to read every mailbox to its end, with reads that the relay answers at once. A waiting
+    /// read is given up, since its connection may have died while this machine slept.
+    pub fn begin_catch_up(&mut self, now: Instant, out: &mut Output) {
+        if self
+            .read
+            .as_ref()
+            .is_some_and(|read| read.mode == ReadMode::LongPoll)
+        {
+            self.cancel_read(out);
+        }
+        for name in std::mem::take(&mut self.to_poll) {
+            self.enqueue(name);
+        }
+        self.read_at = now;
+        self.catch_up_deadline = Some(now + SILENCE_MAX);
+    }
+
+    /// Ends the catch-up if the relay has not answered for [`SILENCE_MAX`].
+    pub fn give_up_if_silent(&mut self, now: Instant, out: &mut Output) {
+        self.catch_up_deadline
+            .take_if(|deadline| out.is_due(*deadline, now));
+    }
+
+    pub fn is_catching_up(&self) -> bool {
+        self.catch_up_deadline.is_some()
+    }
+
+    /// Goes on with the catch-up after an answer with these pages. Only an answer without any shows
+    /// that no mailbox has more.
+    fn continue_catch_up(&mut self, pages: &[(MailboxName, Vec<Item>)], now: Instant) {
+        for (name, _) in pages {
+            self.enqueue(*name);
+        }
+        let has_more = !pages.is_empty() || self.has_mailbox_to_name();
+        self.catch_up_deadline = has_more.then_some(now + SILENCE_MAX);
     }
 
     /// Whether the relay has answered since we last had reason to doubt it, and has been asked

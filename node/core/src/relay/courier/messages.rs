@@ -95,7 +95,13 @@ pub enum Call {
     FileCard {
         outbound_id: OutboundId,
         secret: MailboxSecret,
+        counter: Option<MailboxName>,
         card: Vec<u8>,
+    },
+    WithdrawCards {
+        outbound_id: OutboundId,
+        kept: MailboxName,
+        codes: Vec<[u8; 16]>,
     },
     Delete(Deletion),
 }
@@ -118,6 +124,7 @@ impl Call {
             | Self::Close(_)
             | Self::PostMarker { .. }
             | Self::FileCard { .. }
+            | Self::WithdrawCards { .. }
             | Self::Delete(_) => &[],
         }
     }
@@ -158,6 +165,10 @@ pub enum Outcome {
     Filed {
         outbound_id: OutboundId,
         result: Result<Opened, RelayError>,
+    },
+    CardsWithdrawn {
+        outbound_id: OutboundId,
+        result: Result<(), RelayError>,
     },
     Deleted {
         deletion: Deletion,

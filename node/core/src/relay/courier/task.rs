@@ -196,10 +196,19 @@ async fn perform(client: &RelayClient, call: Call) -> Outcome {
         Call::FileCard {
             outbound_id,
             secret,
+            counter,
             card,
         } => Outcome::Filed {
             outbound_id,
-            result: client.file_card(&secret, card).await,
+            result: client.file_card(&secret, counter, card).await,
+        },
+        Call::WithdrawCards {
+            outbound_id,
+            kept,
+            codes,
+        } => Outcome::CardsWithdrawn {
+            outbound_id,
+            result: client.withdraw_cards(kept, &codes).await,
         },
         Call::Delete(deletion) => Outcome::Deleted {
             result: client.delete_opening(&deletion.secret, deletion.post).await,

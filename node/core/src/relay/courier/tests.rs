@@ -341,7 +341,7 @@ fn a_strangers_requests_are_bounded_in_bytes_and_in_rate() {
 }
 
 #[test]
-fn a_relayed_post_comes_before_a_failed_dial_and_says_which_mailbox_had_it() {
+fn a_relayed_post_comes_before_the_end_of_a_catch_up_and_says_which_mailbox_had_it() {
     let mut world = World::new();
     for owner in [BO, 9] {
         world.mailboxes.insert(
@@ -365,23 +365,17 @@ fn a_relayed_post_comes_before_a_failed_dial_and_says_which_mailbox_had_it() {
         Order::Errand(RelayAction::Open(own_mailbox("one", BO, PEER))),
         world.now,
     );
-    world.order(
-        BO,
-        Order::Dialled {
-            outbound_id: DIAL,
-            is_up: false,
-        },
-    );
+    world.errand(BO, RelayAction::CatchUp { outbound_id: DIAL });
     assert!(matches!(
         world.events(BO)[..],
         [
             Event::Collected { .. },
             Event::CollectedAtCounter { .. },
-            Event::DialFailed { .. }
+            Event::CaughtUp { .. }
         ] | [
             Event::CollectedAtCounter { .. },
             Event::Collected { .. },
-            Event::DialFailed { .. }
+            Event::CaughtUp { .. }
         ]
     ));
 }
@@ -697,4 +691,30 @@ fn a_dial_opens_its_mailbox_while_the_relay_refuses_all_others() {
     assert_eq!(world.mailboxes.len(), 1);
     world.connect();
     assert_eq!(world.mailboxes.len(), 2);
+}
+
+#[test]
+fn a_catch_up_waits_ten_seconds_for_a_silent_relay_and_ends_at_once_without_one() {
+    for answers_late in [false, true] {
+        let mut world = World::new();
+        world.errand(BO, RelayAction::CatchUp { outbound_id: DIAL });
+        assert!(matches!(world.events(BO)[..], [Event::CaughtUp { .. }]));
+
+        for relay in ["one", "two"] {
+            world.errand(BO, RelayAction::Open(own_mailbox(relay, BO, PEER)));
+        }
+        world.kill("two");
+        world.put("two", BO, relayed(1));
+        world.errand(BO, RelayAction::CatchUp { outbound_id: DIAL });
+        world.pass(Duration::from_secs(3));
+        assert!(world.events(BO).is_empty());
+
+        if answers_late {
+            world.revive("two");
+        }
+        world.pass(SILENCE_MAX);
+        let events = world.events(BO);
+        assert!(matches!(events.last(), Some(Event::CaughtUp { .. })));
+        assert_eq!(matches!(events[0], Event::Collected { .. }), answers_late);
+    }
 }

@@ -6,7 +6,7 @@ use itertools::Itertools;
 use maud::{Html, html};
 use serde_json::Value;
 
-use super::{LastUpload, Outcome, last_outcomes};
+use super::{LastUpload, Outcome, forget_after_erasure, last_outcomes};
 use crate::framework::{Choice, FormData, PageContext, PageResult, locked, parts::*, redirect};
 
 pub(super) const PATH: &str = "/import/held";
@@ -46,6 +46,7 @@ pub(super) fn waiting_values(outcomes: &[Outcome]) -> Vec<HeldValue<'_>> {
 }
 
 pub(super) async fn ask(context: PageContext) -> PageResult {
+    forget_after_erasure(&context).await?;
     let outcomes = last_outcomes(&context);
     let values = waiting_values(&outcomes);
     if values.is_empty() {
@@ -86,6 +87,7 @@ fn render_choices(place: usize, held: &HeldValue<'_>) -> Html {
 
 /// A value that was chosen from a file counts as typed by the user. All others stay as they are.
 pub(super) async fn save(context: PageContext, sent: FormData) -> PageResult {
+    forget_after_erasure(&context).await?;
     let outcomes = last_outcomes(&context);
     let mut chosen = waiting_values(&outcomes);
     chosen.retain(|held| sent.value(held.path) == "then");

@@ -6,8 +6,8 @@ use itertools::Itertools;
 use maud::{Html, ToHtml, html};
 
 use super::{
-    Outcome, contracts, held_values, import_of, last_outcomes, number_column, render_file_form,
-    table, undo,
+    Outcome, contracts, forget_after_erasure, held_values, import_of, last_outcomes, number_column,
+    render_file_form, table, undo,
 };
 use crate::framework::{PageContext, PageResult, bdi, parts::*, redirect};
 
@@ -19,6 +19,7 @@ const FILES_SHOWN: usize = 200;
 const NAMES_SHOWN: usize = 3;
 
 pub(super) async fn show(context: PageContext) -> PageResult {
+    forget_after_erasure(&context).await?;
     let outcomes = last_outcomes(&context);
     if outcomes.is_empty() {
         return Ok(redirect("/import"));
@@ -141,7 +142,7 @@ fn render_passed_over(outcomes: &[Outcome]) -> Html {
 fn render_file(context: &PageContext, place: usize, outcome: &Outcome) -> Card {
     let card = Card::new(bdi(&outcome.name));
     match &outcome.read {
-        Ok(answer) => with_answer(card, place, outcome, answer),
+        Ok(answer) => with_answer(context, card, place, outcome, answer),
         Err(reason) if outcome.waits() => card
             .padded(html! { p { (reason) } })
             .footer(secondary_button_to(table::path(place), "page-table-answer")),
@@ -162,7 +163,13 @@ fn render_bill_button(outcome: &Outcome) -> Html {
 }
 
 /// Fills the card of a file that was read.
-fn with_answer(card: Card, place: usize, outcome: &Outcome, answer: &ImportedJson) -> Card {
+fn with_answer(
+    context: &PageContext,
+    card: Card,
+    place: usize,
+    outcome: &Outcome,
+    answer: &ImportedJson,
+) -> Card {
     let counts = [
         ("page-import-is-new", answer.new, Some(BroughtState::New)),
         (
@@ -184,7 +191,7 @@ fn with_answer(card: Card, place: usize, outcome: &Outcome, answer: &ImportedJso
             });
 
     let skipped = answer.skipped.iter().take(SKIPPED_SHOWN);
-    let skipped = rows(skipped.map(|part| Row::plain(describe_skipped_part(part).to_html())));
+    let skipped = rows(skipped.map(|part| render_skipped(context, place, outcome, part)));
     let mut card = card
         .part(rows(counts))
         .padded(render_remarks(outcome, answer));
@@ -211,6 +218,26 @@ fn with_answer(card: Card, place: usize, outcome: &Outcome, answer: &ImportedJso
         (render_links(answer))
         @if answer.table.is_some() && outcome.table.is_some() { (link_to(table::path(place), "page-table-correct")) }
     })
+}
+
+/// Renders a part that was left out. One that a customer had erased can be imported anyway.
+fn render_skipped(
+    context: &PageContext,
+    place: usize,
+    outcome: &Outcome,
+    part: &SkippedJson,
+) -> Row {
+    let Some(name) = part.erased_name() else {
+        return Row::plain(describe_skipped_part(part).to_html());
+    };
+
+    let controls = html! {
+        (hidden_field("file", &outcome.name))
+        (value_button("allow", name, "import-erasure-anyway"))
+    };
+    Row::new(bdi(name))
+        .line(say("import-erasure-row"))
+        .action(context.actions_form(format!("/import/replace/{place}"), controls))
 }
 
 /// Names the first of the `count` records in this state, or else their kind.

@@ -170,6 +170,7 @@ async fn restore(
         home: context.page.home().to_owned(),
         engine: EngineName::default(),
         path: found.origin,
+        folder: None,
         phrase: found.sheet.words,
         passphrase: Some(passphrase.clone()),
     };

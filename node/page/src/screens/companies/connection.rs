@@ -159,6 +159,7 @@ pub(super) async fn disconnect_sheet(context: PageContext, name: String) -> Page
         Row::plain(say_about("page-end-lent-you", &name))
             .badge(icon_badge(Tone::Plain, Icon::Trash)),
     ]);
+    consequences.extend(context.cancelled_move_row().await?);
 
     let here = company_path(&name);
     let buttons = decision(

@@ -17,13 +17,18 @@ use crate::{
 };
 
 const SECOND: Duration = Duration::from_secs(1);
+const COUNTER: MailboxName = MailboxName([0xc0; 16]);
+/// The mailbox for openings of a shop that was restored.
+const NEW_MAILBOX: MailboxName = MailboxName([0xc1; 16]);
 
 fn file(ledger: &mut Ledger, filing: &Filing) -> RequestResult<bool> {
     file_at(ledger, MAILBOX, filing)
 }
 
 fn file_at(ledger: &mut Ledger, mailbox: MailboxName, filing: &Filing) -> RequestResult<bool> {
-    ledger.with_savepoint(|ledger| ledger.file_card(mailbox, &ONE.into(), filing, &signed(filing)))
+    ledger.with_savepoint(|ledger| {
+        ledger.file_card(mailbox, Some(COUNTER), &ONE.into(), filing, &signed(filing))
+    })
 }
 
 fn sealed(size_bytes: usize) -> CardContent {
@@ -193,4 +198,53 @@ fn the_cards_of_a_restored_copy_lapse_unless_their_company_files_them_again() {
     world.pass(RESTORED_CARD_LIFE);
     assert!(ledger.choose_card(lapsing.address).is_err());
     assert_serves(&ledger, &[&renewed]);
+}
+
+#[test]
+fn a_counter_withdraws_the_cards_of_its_lost_mailbox_and_only_a_later_filing_returns() {
+    let (_, mut ledger, _home) = ledger();
+    let [lost, own] = [0, 1].map(|code| filing(code, 1, sealed(1)));
+    file(&mut ledger, &lost).unwrap();
+    file_at(&mut ledger, NEW_MAILBOX, &own).unwrap();
+
+    // A stranger who files the card again gains no right to it, and takes none away.
+    let his = MailboxName([0xc2; 16]);
+    ledger
+        .file_card(his, Some(his), &ONE.into(), &lost, &signed(&lost))
+        .unwrap();
+    ledger
+        .withdraw_lost_cards(&[his], NEW_MAILBOX, &[lost.address.name])
+        .unwrap();
+    assert_serves(&ledger, &[&lost]);
+
+    ledger
+        .withdraw_lost_cards(&[COUNTER], NEW_MAILBOX, &[])
+        .unwrap();
+    assert!(matches!(
+        ledger.choose_card(lost.address),
+        Err(Refusal::NotFound(_))
+    ));
+    assert_serves(&ledger, &[&own]);
+
+    for replayed in [&lost, &filing(0, 0, sealed(1))] {
+        assert_eq!(file(&mut ledger, replayed), Err(Refusal::LaterCard));
+    }
+    let later = filing(0, 2, sealed(1));
+    file(&mut ledger, &later).unwrap();
+    assert_serves(&ledger, &[&later]);
+}
+
+#[test]
+fn a_card_from_before_the_relays_update_is_withdrawn_by_the_name_of_its_code() {
+    let (_, mut ledger, _home) = ledger();
+    let [lost, other] = [0, 1].map(|code| filing(code, 0, sealed(1)));
+    file(&mut ledger, &lost).unwrap();
+    file(&mut ledger, &other).unwrap();
+    ledger.execute("DELETE FROM card_filers", []).unwrap();
+
+    ledger
+        .withdraw_lost_cards(&[COUNTER], NEW_MAILBOX, &[lost.address.name])
+        .unwrap();
+    assert!(ledger.choose_card(lost.address).is_err());
+    assert_serves(&ledger, &[&other]);
 }

@@ -4,7 +4,7 @@ use super::*;
 use crate::{
     limits::{
         Allowance, OPENINGS_A_DAY, OPENINGS_A_MAILBOX, OVERFLOW_OPENINGS_A_NETWORK,
-        RELAYED_GRACE_BYTES, RELAYED_LIFE, SPARE_REPLACEMENTS_A_DAY,
+        RELAYED_GRACE_BYTES, SPARE_REPLACEMENTS_A_DAY,
     },
     quota::Company,
     tests::posts::opening,
@@ -66,7 +66,11 @@ fn openings_count_at_their_mailbox_alone_and_a_take_back_passes_a_neighbours_flo
     send(&mut ledger, 1, HERS, b"back").unwrap();
     assert!(holds(&ledger, HERS, b"back") && !holds(&ledger, HERS, b"lent"));
 
-    world.pass(RELAYED_LIFE);
+    // It may take back a loan that the shop has read, so it outlives the lease.
+    world.pass(90 * DAY);
+    ledger.remove_expired().unwrap();
+    assert!(holds(&ledger, HERS, b"back"));
+    world.pass(DAY);
     ledger.remove_expired().unwrap();
     assert_eq!(count(&ledger), 0);
 }

@@ -367,3 +367,18 @@ fn a_backup_is_fetched_three_times_a_day_whatever_its_address_has_fetched() {
     world.pass(DAY);
     assert!(ledger.load_backup(MAILBOX, ONE) == free);
 }
+
+#[test]
+fn the_slot_of_a_pass_holds_a_recall_for_91_days() {
+    let (world, mut ledger, _home) = shop();
+    use_up(&mut ledger, ONE);
+    let body = relayed(0, b"recall");
+    let recall = Post::decode(&body).unwrap();
+    ledger
+        .post_as(COUNTER, &holder(&[LIVE]), &recall, &body)
+        .unwrap();
+
+    world.pass(91 * DAY - Duration::from_secs(1));
+    ledger.remove_expired().unwrap();
+    assert_eq!(ledger.storage_stats().unwrap().messages, 1);
+}

@@ -51,7 +51,21 @@ impl Home {
         home.step(|tx| {
             (0..40).for_each(|number| tx.put_packed(&key(0, number), &note(0, 600)).unwrap())
         });
-        assert_eq!(home.0.0.len(), 8);
+        assert_eq!(home.packs().len(), 8);
+        home
+    }
+
+    fn packs(&self) -> Vec<Vec<u8>> {
+        let is_pack = |key: &&Vec<u8>| Table::from_key(key) == Some(Table::RecordPacks);
+        self.0.0.keys().filter(is_pack).cloned().collect()
+    }
+
+    /// Four groups, each with one row in its only pack.
+    fn sparse() -> Self {
+        let mut home = Self::new();
+        home.step(|tx| {
+            (0..4).for_each(|group| tx.put_packed(&key(group, 1), &note(0, 1)).unwrap())
+        });
         home
     }
 
@@ -214,6 +228,52 @@ fn a_pack_that_is_lost_or_altered_is_damage_and_never_absence() {
             assert!(matches!(all(tx), Err(StoreFault::Damaged { .. })));
             assert_eq!(tx.get_packed(&outside), Ok(Some(note(0, 600))));
         });
+    }
+}
+
+/// Removes the only pack of a group, and checks that each way of reading it notices.
+fn assert_loss_is_damage(mut home: Home, group: u8) {
+    let lost = home.packs().remove(group.into());
+    home.0.0.remove(&lost);
+    home.step(|tx| {
+        let at = key(group, 1);
+        assert!(tx.get_packed::<Note>(&at).is_err());
+        assert!(tx.put_packed(&key(group, 2), &note(0, 1)).is_err());
+        let prefix = Key::records_of(at.bucket(), [group % 2; 8]);
+        assert!(tx.scan_packed::<Note>(&prefix, None, 9).is_err());
+        assert!(matches!(all(tx), Err(StoreFault::Damaged { .. })));
+
+        // Page by page, the rows before it are read, and the page that would pass it fails.
+        let page = |after: Option<Key>| {
+            tx.scan_packed::<Note>(&Key::table(Table::Records), after.as_ref(), 1)
+        };
+        let mut after = None;
+        for _ in 0..group {
+            after = Some(page(after).unwrap().remove(0).0);
+        }
+        assert!(page(after).is_err());
+        assert_eq!(
+            tx.get_packed(&key((group + 1) % 4, 1)),
+            Ok(Some(note(0, 1)))
+        );
+    });
+}
+
+#[test]
+fn the_loss_of_a_groups_only_pack_is_damage_too() {
+    (0..4).for_each(|group| assert_loss_is_damage(Home::sparse(), group));
+}
+
+#[test]
+fn an_upgrade_lists_the_groups_that_are_stored() {
+    for group in 0..4 {
+        let mut home = Home::sparse();
+        let packs = home.packs();
+        home.0.0.retain(|key, _| packs.contains(key));
+
+        home.step(|tx| tx.list_stored_groups().unwrap());
+        assert_eq!(home.step(|tx| tx.list_stored_groups().unwrap()).len(), 0);
+        assert_loss_is_damage(home, group);
     }
 }
 

@@ -37,6 +37,7 @@ fn publish(id: u64, code: u8) -> RelayAction {
     RelayAction::PublishCard {
         outbound_id: OutboundId(id),
         mailbox: mailbox(),
+        counter: None,
         card: FiledCard::sign(filing, &key).encode(),
     }
 }

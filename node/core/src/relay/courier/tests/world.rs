@@ -447,6 +447,10 @@ impl World {
                     result: alive.map(|()| Opened { created }),
                 }
             }
+            Call::WithdrawCards { outbound_id, .. } => Outcome::CardsWithdrawn {
+                outbound_id: *outbound_id,
+                result: alive,
+            },
             Call::Delete(deletion) => Outcome::Deleted {
                 deletion: deletion.clone(),
                 result: alive,

@@ -1,0 +1,72 @@
+//! Tests that `--yes` lends nothing optional or sensitive, and that the rest can be added.
+
+use allod_harness::{Engine, Node, World, pair, until};
+use serde_json::json;
+
+use super::rights_answers::Tab;
+
+const STATUS: &str = "only_for/*/hiv_status";
+
+/// Ana and a shop that has asked her for `details`. Returns them with the request's id.
+fn asked(world: &World, details: &str) -> (Node, Node, String) {
+    let ana = world.person("ana");
+    let shop = world.company("shop");
+    pair(&shop, &ana);
+    ana.run("set contact/me/name=Ana contact/me/phone=0612 child/zoe/name=Zoe");
+
+    let asked = shop.run(&format!("ask ana {details} --purpose care"));
+    let ask = asked["ask"].as_str().unwrap().to_owned();
+    until("the request arrives", 60, || {
+        ana.try_run(&format!("request show {ask}")).is_ok()
+    });
+    (ana, shop, ask)
+}
+
+#[test]
+fn a_blanket_yes_names_what_it_left_out_and_she_can_add_it() {
+    let world = World::new(Engine::Sled);
+    let details = "contact/me/name 'child/*/name' --optional contact/me/phone";
+    let (ana, shop, ask) = asked(&world, details);
+
+    let told = ana.run_text(&format!("request answer {ask} --until 5d --yes"));
+    let told = told.expect_success().stdout_text();
+    let command = format!("request answer {ask} --only 'child/*/name' --until 5d");
+    assert!(told.contains(&command), "{told}");
+    assert_eq!(
+        ana.items("loans")[0]["selectors"],
+        json!(["contact/me/name"])
+    );
+    ana.expect_refusal(&format!("request answer {ask} --yes"));
+
+    let added = ana.run(&format!(
+        "request answer {ask} --only contact/me/phone --yes"
+    ));
+    assert_eq!(added["left_out"], json!(["child/*/name"]));
+    let added = ana.run(&format!("{command} --yes"));
+    assert_eq!(added["selectors"], json!(["child/*/name"]));
+    until("the shop has all", 60, || {
+        shop.items("request list")[0]["state"] == "granted"
+    });
+}
+
+#[test]
+fn a_blanket_yes_lends_no_custom_detail_but_typing_one_does() {
+    let world = World::new(Engine::Sled);
+    let (ana, shop, ask) = asked(&world, &format!("'{STATUS}' --optional contact/me/phone"));
+    let refused = ana.expect_refusal(&format!("request answer {ask} --yes"));
+    assert!(refused.message.contains(STATUS), "{}", refused.message);
+    assert!(ana.items("loans").is_empty());
+
+    let tab = Tab::of(&ana);
+    let form = tab.get(&format!("/asks/{ask}"));
+    let typed_only = format!("type=\"hidden\" name=\"typed\" value=\"{STATUS}\"");
+    assert!(form.contains(&typed_only), "{form}");
+    tab.post(
+        &format!("/asks/{ask}"),
+        &format!("typed={STATUS}&{STATUS}=negative&follow=yes"),
+    );
+    until("the shop has it", 60, || {
+        let customers = shop.run("customer list --purpose care");
+        customers.to_string().contains("negative")
+    });
+}
