@@ -54,6 +54,7 @@ mod presence;
 mod reached_limits;
 mod recall_delivery;
 mod relayed_messages;
+mod resting;
 mod resuming;
 mod retirement;
 mod starting;
@@ -93,6 +94,7 @@ use crate::{
         listen_addresses::ListenAddresses,
         post_scheduler::{POST_DELAY, PostOutcome, PostScheduler},
         quiet_period::QuietPeriod,
+        rests::Rests,
         searches::Searches,
         session::Sessions,
     },
@@ -204,6 +206,7 @@ struct EngineState {
     dialler: Dialler,
     discovery: Discovery,
     quiet_period: QuietPeriod,
+    rests: Rests,
     searches: Searches,
     links: Links,
     sessions: Sessions,
@@ -266,6 +269,7 @@ impl Engine {
             dialler: Dialler::new(kind, now.running),
             discovery: Discovery::default(),
             quiet_period: QuietPeriod::default(),
+            rests: Rests::default(),
             searches: Searches::default(),
             links: Links::new(),
             sessions: Sessions::new(kind),
@@ -724,6 +728,7 @@ impl EngineState {
             self.sessions.remove_peer(id);
             self.dialler.remove(id);
             self.discovery.remove(id);
+            self.rests.remove(id);
             self.pairings.on_relationship_erased(tx, id);
         }
 
@@ -748,6 +753,7 @@ impl EngineState {
         for id in tx.take_peers_with_news() {
             if is_command {
                 self.end_quiet_for(tx, id)?;
+                self.stay_in_contact(tx, id);
             }
             if !self.quiet_period.covers(tx, id)? {
                 self.notify_peer(tx, id)?;
@@ -756,6 +762,7 @@ impl EngineState {
         self.skip_delayed_posts(tx);
         self.send_sync_requests(tx)?;
 
+        self.review_rests_after_rules(tx);
         self.emit_record_events(tx)?;
         feed_updates::apply_writes(tx)?;
         shared::mark_changed_items(tx)?;

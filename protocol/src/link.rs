@@ -10,6 +10,7 @@ pub(crate) mod listen_addresses;
 pub(crate) mod outgoing;
 pub(crate) mod post_scheduler;
 pub(crate) mod quiet_period;
+pub(crate) mod rests;
 pub(crate) mod searches;
 pub mod session;
 pub(crate) mod shares;

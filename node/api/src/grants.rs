@@ -273,7 +273,9 @@ impl GrantJson {
     #[must_use]
     pub fn lends_saved_address(&self, record: &str) -> bool {
         let is_line = |selector: &String| match selector.rsplit_once('/') {
-            Some(("contact/me", name)) => self.address.as_deref() == Some(record) && LINE_NAMES.contains(&name),
+            Some(("contact/me", name)) => {
+                self.address.as_deref() == Some(record) && LINE_NAMES.contains(&name)
+            }
             Some((own, name)) => own == record && LINE_NAMES.contains(&name),
             None => false,
         };

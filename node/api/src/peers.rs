@@ -174,8 +174,8 @@ json_structs! {
         offered_relays?: Vec<String> = Vec::new(),
         /// It is offline, and only a relay that this node does not use yet could reach it.
         needs_relay?: bool = false,
-        /// It has many customers, and asked this node to come back by then. It is not connected,
-        /// but news goes to it at once.
+        /// This node calls it by then. It is not connected, because nothing is open with it or it
+        /// has many customers, but news goes to it at once.
         next_visit?: Option<Time>,
         last_seen: Option<Time>,
         /// Until when what it lends may be read without hearing from it.
@@ -231,8 +231,7 @@ pub(crate) fn list_hosts(
 }
 
 impl PeerJson {
-    /// Whether news goes to it at once: it is connected, or hung up only because it has many
-    /// customers.
+    /// Whether news goes to it at once: it is connected, or is dialled as soon as there is any.
     #[must_use]
     pub fn is_within_reach(&self) -> bool {
         self.online || self.next_visit.is_some()

@@ -643,7 +643,8 @@ pub fn print_revocation_status(
         return Ok(());
     }
 
-    let is_copy = |grant: &allod_api::RevokedGrantJson| grant.mode.known().is_some_and(Mode::is_leased);
+    let is_copy =
+        |grant: &allod_api::RevokedGrantJson| grant.mode.known().is_some_and(Mode::is_leased);
     if !until.is_empty() {
         print_message(msg!("revoke-readable", peer = &status.peer, until))?;
     } else if revoked.is_some_and(|answer| answer.revoked.iter().any(is_copy)) {

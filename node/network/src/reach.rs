@@ -191,7 +191,8 @@ pub(super) fn is_permitted(address: &Multiaddr, private: &PrivateAddresses) -> b
     }
 
     // A private address is dialled directly, so behind a proxy only her own network may see that.
-    let is_for_revocation = *excepted == Some(address.to_string()) && !allod_connect::system_proxy::uses_socks();
+    let is_for_revocation =
+        *excepted == Some(address.to_string()) && !allod_connect::system_proxy::uses_socks();
     is_for_revocation
         || network
             .as_ref()

@@ -301,7 +301,8 @@ impl Revocation<'_> {
             None if self.grants.iter().any(has_copy) => say_about("revoke-no-date", peer),
             None => Html::default(),
         };
-        consequence(Icon::Clock, say_about("page-taken-waiting", peer)).line(obstacle.unwrap_or(lease))
+        consequence(Icon::Clock, say_about("page-taken-waiting", peer))
+            .line(obstacle.unwrap_or(lease))
     }
 }
 

@@ -140,7 +140,11 @@ pub fn leftovers(loans: &[&GrantJson], is_removed: bool) -> Vec<Row> {
     let names = Vec::from_iter(loans.iter().filter_map(|loan| loan.order_name()));
     if !names.is_empty() {
         leftovers.push(if is_removed {
-            let removed = msg!("order-removed", count = names.len(), orders = names.join(", "));
+            let removed = msg!(
+                "order-removed",
+                count = names.len(),
+                orders = names.join(", ")
+            );
             consequence(Icon::Shop, removed).line("order-site-still-keeps")
         } else {
             consequence(Icon::Shop, "order-site-still-keeps")

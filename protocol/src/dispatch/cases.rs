@@ -162,6 +162,16 @@ pub(crate) fn has_unsettled(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bo
     Ok(false)
 }
 
+/// Whether a person stays connected to a company for an open case.
+pub(crate) fn any_needs_session(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
+    for (_, case_type) in CASES {
+        if case_type.any_needs_session((tx, peer))? {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
 /// Compares the stores of two paired nodes, for tests. Returns the ids of the cases that `ours`
 /// began, and that `theirs` lacks or has in a state that does not agree.
 pub fn disagreements(ours: OneSide<'_, '_>, theirs: OneSide<'_, '_>) -> StoreResult<Vec<String>> {
@@ -188,6 +198,8 @@ trait CaseType {
     ) -> StepResult<()>;
     /// Whether a case of this type outlives the relationship and is not settled.
     fn has_unsettled(&self, side: OneSide<'_, '_>) -> StoreResult<bool>;
+    /// Whether an open case of this type keeps a person connected.
+    fn any_needs_session(&self, side: OneSide<'_, '_>) -> StoreResult<bool>;
     /// The ids of our cases of this type that the other side lacks or sees differently.
     fn disagreements(
         &self,
@@ -255,6 +267,10 @@ impl<C: Case> CaseType for PhantomData<C> {
             && C::load_all_with(tx, peer)?
                 .iter()
                 .any(|case| !case.is_settled()))
+    }
+
+    fn any_needs_session(&self, (tx, peer): OneSide<'_, '_>) -> StoreResult<bool> {
+        Ok(C::load_open_with(tx, peer)?.iter().any(C::needs_session))
     }
 
     fn disagreements(

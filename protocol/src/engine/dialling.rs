@@ -67,6 +67,7 @@ impl EngineState {
             let mut relationship = Relationship::find(tx, id)?;
             if let Some(peer) = &mut relationship {
                 mailboxes::update_mailboxes(tx, peer)?;
+                self.end_rest(tx, peer);
             }
             let Some(relationship) = relationship.filter(|peer| !is_over && peer.can_be_dialled())
             else {

@@ -136,9 +136,21 @@ pub(super) fn update_mailboxes(
     Ok(())
 }
 
-/// Has the driver open a relationship's mailboxes again after a start: those at the `previous`
-/// relays that it still uses. Mailboxes at new relays have been opened already.
-fn reopen_mailboxes(tx: &mut Tx<'_>, relationship: &Relationship, mut previous: Vec<RelayAccess>) {
+/// Has the driver read a relationship's mailboxes without taking calls at them.
+pub(super) fn rest_mailboxes(tx: &mut Tx<'_>, peer: &Relationship) {
+    let serves = MailboxAudience::Peer(peer.id);
+    for own in mailboxes::derive_own(&peer.mailbox_seed(), serves, &peer.mailboxes.own_relays) {
+        tx.push_effect(Effect::Relay(RelayAction::Rest(own)));
+    }
+}
+
+/// Has the driver open a relationship's mailboxes again after a start or a rest: those at the
+/// `previous` relays that it still uses. Mailboxes at new relays have been opened already.
+pub(super) fn reopen_mailboxes(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    mut previous: Vec<RelayAccess>,
+) {
     let serves = MailboxAudience::Peer(relationship.id);
     previous.retain(|mailbox| relationship.mailboxes.own_relays.contains(mailbox));
     mailboxes::move_mailboxes(tx, &relationship.mailbox_seed(), serves, &[], &previous);
@@ -197,6 +209,9 @@ impl EngineState {
             let previous = relationship.mailboxes.own_relays.clone();
             update_mailboxes(tx, &mut relationship)?;
             self.schedule_post(tx, &relationship);
+            if self.rests.is_resting(id) {
+                rest_mailboxes(tx, &relationship);
+            }
             if previous != relationship.mailboxes.own_relays {
                 // The peer may be reachable now, and has to learn our new mailboxes.
                 tx.note_has_news(id);
@@ -215,7 +230,11 @@ impl EngineState {
         let previous = relationship.mailboxes.own_relays.clone();
         update_mailboxes(tx, relationship)?;
         self.schedule_post(tx, relationship);
-        reopen_mailboxes(tx, relationship, previous);
+        if self.rests.is_resting(relationship.id) {
+            rest_mailboxes(tx, relationship);
+        } else {
+            reopen_mailboxes(tx, relationship, previous);
+        }
         relationship.reopen_former_mailboxes(tx)
     }
 

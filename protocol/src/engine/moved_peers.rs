@@ -213,6 +213,7 @@ impl EngineState {
         tx: &mut Tx<'_>,
         id: RelationshipId,
     ) -> StepResult<()> {
+        self.rests.on_activity(id, tx.now.running);
         if !self.sessions.is_connected(id) {
             // A reply may wait for this dial, if the peer had only dismissed us.
             self.replies.stop_waiting_for(tx, id);
@@ -220,6 +221,9 @@ impl EngineState {
         let Some(relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
+        if self.rests.is_resting(id) {
+            return Ok(());
+        }
 
         let undelivered = view::undelivered_ends(tx, &relationship)?;
         let urgency = if undelivered.is_some() {

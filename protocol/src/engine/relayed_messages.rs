@@ -166,7 +166,10 @@ impl EngineState {
             return Ok(false);
         };
 
-        self.append_pending_entries(tx, id)?;
+        // A resting company would learn from each new address that she has started.
+        if !self.rests.is_resting(id) {
+            self.append_pending_entries(tx, id)?;
+        }
         let relationship = Relationship::load(tx, id)?;
         let postings = Postings::load_or_default(tx, id)?;
         let own_log = log::load_own(tx, &relationship)?;
@@ -438,6 +441,7 @@ impl EngineState {
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
+        self.rests.on_activity(id, tx.now.running);
 
         let binding = incoming_binding(tx, &relationship)?;
         let open =

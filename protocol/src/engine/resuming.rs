@@ -68,6 +68,7 @@ impl EngineState {
         let Some(mut relationship) = Relationship::find(tx, id)? else {
             return Ok(());
         };
+        self.rests.on_activity(id, tx.now.running);
 
         // We have objected to this session, so its content is ignored. A message under the keys
         // from before a restore proves that the replaced home still runs.

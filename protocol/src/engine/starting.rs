@@ -64,8 +64,8 @@ impl EngineState {
         }
 
         if let Some(mut relationship) = Relationship::find(tx, id)? {
-            self.resume_mailboxes(tx, &mut relationship)?;
             self.dial_if_wanted(tx, &relationship)?;
+            self.resume_mailboxes(tx, &mut relationship)?;
         }
         Ok(())
     }
@@ -78,9 +78,9 @@ impl EngineState {
         Ok(())
     }
 
-    /// Schedules a dial, unless the relationship is closed and nothing is left to exchange.
+    /// Schedules a dial, unless the relationship rests, or is closed with nothing left to exchange.
     fn dial_if_wanted(&mut self, tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<()> {
-        if peer.can_be_dialled() && wants_contact(tx, peer)? {
+        if wants_contact(tx, peer)? && !self.rest_if_idle(tx, peer)? && peer.can_be_dialled() {
             self.dialler.add(peer.id, tx.now.running);
         }
         Ok(())
@@ -111,6 +111,8 @@ fn needs_contact(tx: &Tx<'_>, grant: &Grant, last_contact: Option<Timestamp>) ->
         return Ok(grant.mode.is_leased());
     }
 
-    let lapse = grant.own_lapse(tx, last_contact)?.zip(grant.lease_to_renew());
+    let lapse = grant
+        .own_lapse(tx, last_contact)?
+        .zip(grant.lease_to_renew());
     Ok(lapse.is_some_and(|(lapse, lease)| lapse.since(tx.wall()) < lease / 2))
 }

@@ -506,6 +506,7 @@ impl EngineState {
     fn keep_dialling_if_person(&mut self, tx: &Tx<'_>, relationship: &Relationship) {
         if self.settings.kind == NodeKind::Person && relationship.can_be_dialled() {
             self.dialler.add(relationship.id, tx.now.running);
+            self.stay_in_contact(tx, relationship.id);
         }
     }
 

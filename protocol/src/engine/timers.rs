@@ -119,6 +119,11 @@ const TIMERS: &[Timer] = &[
     },
     Timer {
         runs: Runs::WhenDue,
+        due_in: |state, now| until_monotonic(state.rests.next_at(), now),
+        work: EngineState::review_next_rest,
+    },
+    Timer {
+        runs: Runs::WhenDue,
         due_in: |state, now| until_wall_time(state.dialler.first_visit(), now),
         work: EngineState::begin_visits,
     },
@@ -240,7 +245,7 @@ impl EngineState {
         Ok(())
     }
 
-    /// Schedules the dials to the full companies that had dismissed us, once it is time to return.
+    /// Schedules the dials to the companies that had dismissed us or that rest, once it is time.
     fn begin_visits(&mut self, tx: &mut Tx<'_>) -> StepResult<()> {
         self.dialler.begin_visits(tx.now);
         Ok(())

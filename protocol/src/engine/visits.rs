@@ -118,7 +118,7 @@ impl EngineState {
     }
 
     /// Whether our entries are expected to reach a peer within moments: it is connected, or it is a
-    /// full company that dismissed us and that we can dial again.
+    /// company that dismissed us or that rests, and that we can dial again.
     pub(super) fn is_within_reach(&self, peer: RelationshipId) -> bool {
         self.sessions.is_connected(peer) || self.dialler.next_visit(peer).is_some()
     }

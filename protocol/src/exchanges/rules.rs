@@ -30,7 +30,7 @@ use crate::{
         command::{NodeKind, PeerState},
         store::StoreResult,
         table::{Key, Table},
-        tx::{StepResult, Tx},
+        tx::{RecordChange, StepResult, Tx},
     },
 };
 
@@ -177,6 +177,18 @@ pub(crate) fn decide(
         }
     }
     Ok(None)
+}
+
+/// Whether this change of our records concerns a rule.
+pub(crate) fn is_rule_change(change: &RecordChange) -> bool {
+    matches!(change, RecordChange::Record(path) if path.kind.as_str() == "rule")
+}
+
+/// Whether a rule lends to this peer, and so relies on the checks of its domain.
+pub(crate) fn any_lends_to(tx: &Tx<'_>, peer: &Relationship) -> StepResult<bool> {
+    let id = Some(peer.id.to_full_string());
+    let rules = Rule::load_all(tx)?;
+    Ok(rules.iter().any(|(_, rule)| rule.lends && rule.peer == id))
 }
 
 /// Records that a rule answered an ask. The row outlives the rule, since it distinguishes such a

@@ -8,8 +8,8 @@
 //! A company may have entries for more peers than fit in memory. The store lists them all, and they
 //! take turns in its order. A peer's turn ends once it was reached, or two dials have failed.
 //!
-//! A peer that was full and dismissed us is dialled when the visit is due, or as soon as there are
-//! entries for it.
+//! A peer that was full and dismissed us, or that rests, is dialled when the visit is due, or as soon
+//! as there are entries for it.
 //!
 //! Every `running` in this module is the present time on the monotonic clock.
 
@@ -103,7 +103,7 @@ struct Contact {
     visit: Option<Visit>,
 }
 
-/// The next dial to a peer that dismissed us.
+/// The next dial to a peer that dismissed us, or that rests.
 #[derive(Clone, Copy, Debug)]
 struct Visit {
     /// Its time on the wall clock, which counts too because the monotonic one stops while a laptop
@@ -112,6 +112,8 @@ struct Visit {
     /// Whether the dial has become due or has started, so that the engine needs no wake-up for
     /// `at`.
     is_begun: bool,
+    /// Whether the peer rests, so that a change of our network is no reason to dial it.
+    is_call: bool,
 }
 
 /// The peers that this node wants to be connected to, and when to dial each. It is created when the
@@ -244,6 +246,9 @@ impl Dialler {
     /// changed.
     pub(crate) fn reset_all_backoffs(&mut self, running: Duration, rng: &mut dyn CryptoRng) {
         for contact in self.contacts.values_mut() {
+            if contact.visit.is_some_and(|visit| visit.is_call) {
+                continue;
+            }
             contact.dial_count = 0;
             contact.reset_backoff(running, running + backoff(0, rng));
         }
@@ -512,6 +517,7 @@ impl Dialler {
             let visit = Some(Visit {
                 at: return_at.wall,
                 is_begun: false,
+                is_call: false,
             });
             *contact = Contact {
                 next_dial: Some(return_at.running),
@@ -521,7 +527,25 @@ impl Dialler {
         }
     }
 
-    /// When we dial a peer that dismissed us, at the latest. `None` for all others, and once a dial
+    /// Schedules the call to a resting peer, in place of any other dial.
+    pub(crate) fn schedule_call(&mut self, peer: RelationshipId, wait: Duration, now: Now) {
+        self.add(peer, now.running);
+        if let Some(contact) = self.contacts.get_mut(&peer) {
+            let visit = Visit {
+                at: now.wall.after(wait),
+                is_begun: false,
+                is_call: true,
+            };
+            *contact = Contact {
+                next_dial: Some(now.running + wait),
+                visit: Some(visit),
+                problem: contact.problem,
+                ..Contact::default()
+            };
+        }
+    }
+
+    /// When we dial a peer that dismissed us or that rests, at the latest. `None` for all others, and once a dial
     /// has failed.
     #[must_use]
     pub fn next_visit(&self, peer: RelationshipId) -> Option<Timestamp> {

@@ -72,11 +72,11 @@ pub const CARD_TERMS_MAX: usize = 17;
 /// How long a card takes new customers, and stands for the company's acceptance of its terms. A
 /// shop can be closed for a holiday of two weeks.
 pub const CARD_LIFETIME: Duration = Duration::from_secs(14 * 86_400);
-/// How long a regular checks in by a card. She needs no prekey, but her post may wait 30 days, and
-/// must arrive within [`CARD_RETENTION`].
+/// How long a regular checks in by a card. She needs no prekey, and her post then has another 30
+/// days to arrive within [`CARD_RETENTION`].
 pub const CARD_LIFETIME_FOR_REGULARS: Duration = Duration::from_secs(30 * 86_400);
-/// How long a relay keeps a card, and a company stands by its preview. A regular needs no prekey,
-/// and her check-in may then wait at the relay for 30 days.
+/// How long a relay keeps a card, and a company stands by its preview. A check-in by an older
+/// card is ignored.
 pub const CARD_RETENTION: Duration = Duration::from_secs(60 * 86_400);
 /// Bytes of the largest opening, as a post. It holds a header and a relayed message of the third
 /// size of padding.
@@ -165,6 +165,15 @@ pub const IDLE_SESSIONS_MAX: usize = 384;
 pub const PENDING_SESSIONS_MAX: usize = SESSIONS_MAX - IDLE_SESSIONS_MAX;
 /// The longest time that a dismissed customer stays away, if a quarter of its lease is not shorter.
 pub const VISIT_WITHIN: Duration = Duration::from_secs(6 * 3_600);
+/// How long a person stays in contact with a company after she has paired with it or written to it,
+/// since it may answer.
+pub const REST_AFTER: Duration = Duration::from_secs(3_600);
+/// The longest time between her calls to a resting company that can leave her a post. A restored
+/// company can't, and waits for this call.
+pub const CALL_MONTHLY: Duration = Duration::from_secs(30 * 86_400);
+/// The same if they share no relay. A warning of her backup's thief must reach her within his pause
+/// of 72 hours.
+pub const CALL_DAILY: Duration = Duration::from_secs(86_400);
 /// Most customers of a company that reseals a bucket at once. Each revocation reseals the rows of a
 /// 128th of them.
 pub const RESEALED_AT_ONCE_MAX: u64 = 1_000;

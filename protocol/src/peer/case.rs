@@ -58,6 +58,11 @@ pub trait Case: Coded + Registered {
         self.is_over()
     }
 
+    /// Whether a person stays connected to a company while this case is open.
+    fn needs_session(&self) -> bool {
+        self.is_ours()
+    }
+
     /// The refusal for an id that does not exist.
     fn not_found(id: &str) -> Refusal;
 

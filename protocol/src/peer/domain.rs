@@ -266,7 +266,7 @@ struct DomainChecks {
     /// Consecutive failed checks. A new claim does not reset the count, so a peer cannot make us
     /// contact host after host.
     failures: u8,
-    /// When the next check is due.
+    /// When the next check is due. It is [`Timestamp::NEVER`] while the checks are paused.
     next_check_at: Timestamp,
     /// When the file was last fetched.
     fetched_at: Timestamp,
@@ -403,6 +403,31 @@ pub(crate) fn schedule_check(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResul
     }
     tx.put(&DomainChecks::key(peer.id), &checks);
     watch_event::emit_for_case(tx, peer, EventKind::DomainNamed, claim.domain);
+    Ok(())
+}
+
+/// Stops the weekly check of a confirmed domain, by which its web host would see that she is there.
+/// A new claim, a new card key and a failed dial still fetch the file.
+pub(crate) fn pause_checks(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    let mut checks = DomainChecks::load_or_default(tx, peer.id)?;
+    let result = current_claim(tx, peer).and_then(|claim| checks.result_for(&claim));
+    if result == Some(CheckResult::Named) && checks.next_check_at != Timestamp::NEVER {
+        checks.next_check_at = Timestamp::NEVER;
+        tx.put(&DomainChecks::key(peer.id), &checks);
+    }
+    Ok(())
+}
+
+/// Undoes [`pause_checks`]. The check is due at once if one was left out.
+pub(crate) fn resume_checks(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    let mut checks = DomainChecks::load_or_default(tx, peer.id)?;
+    if checks.next_check_at == Timestamp::NEVER
+        && let Some((claim, confirmed_at)) = &checks.proven
+    {
+        checks.next_check_at = confirmed_at.after(6 * DAY);
+        watch_event::emit_for_case(tx, peer, EventKind::DomainNamed, &claim.domain);
+        tx.put(&DomainChecks::key(peer.id), &checks);
+    }
     Ok(())
 }
 

@@ -10,7 +10,10 @@ use crate::{
         address::parse_multiaddr,
         local_network::{LocalPlace, Locality, PrivateAddresses},
     },
-    peer::{relationship::{Relationship, Side}, relays},
+    peer::{
+        relationship::{Relationship, Side},
+        relays,
+    },
     step::{command::NodeKind, store::StoreResult, tx::Tx},
 };
 

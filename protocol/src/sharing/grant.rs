@@ -736,7 +736,11 @@ impl Grant {
 
     /// Like [`Self::lapses_at`], for a grant of ours whose holder was last heard at `last_contact`.
     /// Only a post that a relay is known to have stored puts the lapse off.
-    pub(crate) fn own_lapse(&self, tx: &Tx<'_>, last_contact: Option<Timestamp>) -> StoreResult<Option<Timestamp>> {
+    pub(crate) fn own_lapse(
+        &self,
+        tx: &Tx<'_>,
+        last_contact: Option<Timestamp>,
+    ) -> StoreResult<Option<Timestamp>> {
         let stored_at = Postings::load_or_default(tx, self.relationship)?.stored_at;
         let confirmed = Self {
             posted_at: self.posted_at.min(Some(stored_at)),

@@ -67,6 +67,14 @@ impl Case for Grant {
         self.is_over() && (self.purge != PurgeState::Awaited || self.is_purge_lost())
     }
 
+    fn needs_session(&self) -> bool {
+        match self.mode {
+            Mode::Give => false,
+            Mode::Once => self.is_ours(),
+            Mode::Follow | Mode::Reference => true,
+        }
+    }
+
     fn deadline(&self) -> Option<Timestamp> {
         self.not_after
     }

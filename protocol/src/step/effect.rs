@@ -159,6 +159,9 @@ pub enum RelayAction {
         /// The id that the resulting event repeats.
         outbound_id: OutboundId,
     },
+    /// Like [`Self::Open`] for a peer's mailbox, but it takes no calls until it is opened again, and
+    /// the relay reports it absent.
+    Rest(OwnMailbox),
     /// Stops reading a mailbox, and closes it at its relay.
     Close(OwnMailbox),
     /// Keeps a peer's passes reserved at a mailbox that we have opened for it, and at our counters.
@@ -226,6 +229,7 @@ impl RelayAction {
             }
             Self::Open(mailbox)
             | Self::Create(mailbox)
+            | Self::Rest(mailbox)
             | Self::Close(mailbox)
             | Self::PublishCard { mailbox, .. }
             | Self::WithdrawCards { mailbox, .. }

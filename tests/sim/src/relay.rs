@@ -91,6 +91,8 @@ pub struct SimRelays {
     pub card_filers: BTreeMap<(MailboxLocation, CardAddress, u8), MailboxName>,
     /// Who reads each mailbox, or did so last.
     pub readers: BTreeMap<MailboxLocation, (Process, MailboxAudience)>,
+    /// The mailboxes whose readers take no calls.
+    pub resting: BTreeSet<MailboxLocation>,
     /// The mailbox that each link came through.
     pub links: BTreeMap<Link, MailboxLocation>,
     /// Every post ever, stored or not.

@@ -55,6 +55,7 @@ mod scenarios {
     mod relocation;
     mod removal;
     mod replays_and_forks;
+    mod resting;
     mod restore;
     mod restore_invalidation;
     mod restore_review;

@@ -8,7 +8,6 @@ use allod_api::{
 };
 use allod_core::failure::NodeRefusal;
 use allod_protocol::{
-    sharing::lending::default_order_mode,
     exchanges::rules::GetFlags,
     model::{
         lookup::PeerLookup,
@@ -16,6 +15,7 @@ use allod_protocol::{
         postal,
     },
     operations::view,
+    sharing::lending::default_order_mode,
     sharing::{ask::ListAnswerable, terms::choice::PlannedGrant},
     step::command::{
         self, AskDirection, AskState, AskView, FieldView, Lending, OnMissingField, PairingAsk,
@@ -24,8 +24,9 @@ use allod_protocol::{
 
 use crate::{
     addresses,
-    ask_answers::{answer_lease, 
-        asked_selectors, chosen_selectors, lapse_time, missing_selectors, required_selectors,
+    ask_answers::{
+        answer_lease, asked_selectors, chosen_selectors, lapse_time, missing_selectors,
+        required_selectors,
     },
     namesakes,
     pairing::routes::parse_planned_ask,
@@ -109,7 +110,12 @@ async fn asks(api: Api, request: ListAsks) -> Reply<Items<AskJson>> {
 
 /// Sends an ask to `peer` now, also one that was planned for a pairing. If the ask names both an
 /// end and a duration, the earlier end applies.
-pub async fn send(api: &Api, peer: PeerLookup, ask: PairingAsk, lease: Option<Duration>) -> Reply<AskedJson> {
+pub async fn send(
+    api: &Api,
+    peer: PeerLookup,
+    ask: PairingAsk,
+    lease: Option<Duration>,
+) -> Reply<AskedJson> {
     let PairingAsk {
         required,
         optional,

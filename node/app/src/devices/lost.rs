@@ -326,7 +326,8 @@ impl RecallingHome {
         match &mut errand {
             RelayAction::Dial { addresses, .. } => addresses.clear(),
             RelayAction::Open(_) | RelayAction::Create(_) | RelayAction::Store { .. } => {}
-            RelayAction::Close(_)
+            RelayAction::Rest(_)
+            | RelayAction::Close(_)
             | RelayAction::CatchUp { .. }
             | RelayAction::Reserve { .. }
             | RelayAction::PublishCard { .. }

@@ -19,6 +19,7 @@ mod mailboxes;
 mod messages;
 mod openings;
 mod reservations;
+mod resting;
 mod task;
 #[cfg(test)]
 mod tests;

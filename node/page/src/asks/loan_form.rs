@@ -392,7 +392,9 @@ impl<'f> LoanForm<'f> {
             return Html::default();
         };
         let others = LEASES_DAYS.into_iter().map(|days| days * DAY_S);
-        let offered = [default_s].into_iter().chain(others.filter(|other| *other != default_s));
+        let offered = [default_s]
+            .into_iter()
+            .chain(others.filter(|other| *other != default_s));
 
         let select = html! {
             select #lease name=(LEASE) {

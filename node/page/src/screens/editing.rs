@@ -418,10 +418,18 @@ async fn ask_to_remove(context: PageContext, sent: FormData) -> PageResult {
     let mut orders = Vec::new();
     let address = format!("{kind}/{id}");
     if kind == ADDRESS_KIND && (is_address || name.is_empty()) {
-        let ending = Vec::from_iter(lent.grants.iter().filter(|loan| loan.lends_saved_address(&address)));
+        let ending = Vec::from_iter(
+            lent.grants
+                .iter()
+                .filter(|loan| loan.lends_saved_address(&address)),
+        );
         holders = ending.iter().map(|loan| loan.peer.as_str()).collect();
         holders.dedup();
-        orders.extend(ending.iter().filter_map(|loan| Some((&loan.peer, loan.order_name()?))));
+        orders.extend(
+            ending
+                .iter()
+                .filter_map(|loan| Some((&loan.peer, loan.order_name()?))),
+        );
     } else if is_address {
         holders = lent.address_holders(&address);
     }

@@ -109,9 +109,17 @@ fn ask_for_recipients(tx: &mut Tx<'_>, peer: &Relationship, offer: &Offer) -> St
         terms: None,
     };
 
-    match tx
-        .with_savepoint(|tx| ask::create(tx, peer, &lending, &[], Some(offer.name.as_str()), None, None))
-    {
+    match tx.with_savepoint(|tx| {
+        ask::create(
+            tx,
+            peer,
+            &lending,
+            &[],
+            Some(offer.name.as_str()),
+            None,
+            None,
+        )
+    }) {
         // Failing here would block the peer's log.
         Ok(_) | Err(StepError::Refused(_)) => Ok(()),
         Err(error) => Err(error),

@@ -236,7 +236,10 @@ pub(super) fn terms_to_lend(
         .map(|duration| tx.wall().after(duration))
         .chain(ask.until)
         .min();
-    let leases = used.iter().filter_map(|grant| grant.lease()).chain(ask.lease());
+    let leases = used
+        .iter()
+        .filter_map(|grant| grant.lease())
+        .chain(ask.lease());
     Ok((!selectors.is_empty()).then(|| GrantTerms {
         selectors,
         purpose: ask.purpose.clone(),

@@ -89,6 +89,15 @@ impl World {
             }) => {
                 let place = self.contact(from, &relay, secret.name());
                 self.relays.readers.insert(place.clone(), (from, serves));
+                self.relays.resting.remove(&place);
+                self.read_mailbox(&place);
+            }
+            RelayAction::Rest(own) => {
+                let place = self.contact(from, &own.relay, own.secret.name());
+                self.relays
+                    .readers
+                    .insert(place.clone(), (from, own.audience));
+                self.relays.resting.insert(place.clone());
                 self.read_mailbox(&place);
             }
             RelayAction::Create(own) => self.create_mailbox(from, &own),
@@ -303,6 +312,7 @@ impl World {
 
         let mut read = places
             .iter()
+            .filter(|place| !self.relays.resting.contains(place))
             .filter_map(|place| Some((place, self.reader_of(place)?)));
         let found = read
             .find(|(_, (to, _))| to.node != from.node && !self.network.is_cut(from.node, to.node));

@@ -543,6 +543,9 @@ fn effect_in_words(effect: &Effect) -> String {
                 own.audience, own.relay.url
             )
         }
+        Effect::Relay(RelayAction::Rest(own)) => {
+            format!("takes no calls of {:?} at {}", own.audience, own.relay.url)
+        }
         Effect::Relay(RelayAction::Close(own)) => {
             format!(
                 "closes a mailbox for {:?} at {}",

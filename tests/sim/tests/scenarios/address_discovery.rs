@@ -72,7 +72,7 @@ pub fn serves_file(
     .is_some()
 }
 
-fn proven(seed: u64) -> (World, NodeId, NodeId, String) {
+pub fn proven(seed: u64) -> (World, NodeId, NodeId, String) {
     let (mut world, alice, shop, grant) = lent(seed);
     world
         .try_run(shop, ManageDomain::Prove("shop.example".to_owned()))

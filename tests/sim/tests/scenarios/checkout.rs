@@ -463,7 +463,10 @@ fn removing_a_saved_address_ends_its_order_whole_and_no_other() {
 
     it.world.remove(it.alice, MUM);
     it.world.run_for(MINUTE);
-    assert_eq!(it.world.grant_of(it.alice, &gift.grants[0]).state, GrantState::Revoked);
+    assert_eq!(
+        it.world.grant_of(it.alice, &gift.grants[0]).state,
+        GrantState::Revoked
+    );
     assert_eq!(it.label(&gift), None);
     assert_eq!(it.label(&own).unwrap(), "Alice, 8 rue Haute");
 }
@@ -472,7 +475,9 @@ fn removing_a_saved_address_ends_its_order_whole_and_no_other() {
 fn taking_one_order_back_names_it_and_the_one_that_goes_on() {
     let mut it = WebShop::new(113_013);
     let orders = [it.order(HOME), it.order(HOME)];
-    let [first, second] = orders.each_ref().map(|it| it.order.as_ref().unwrap().code.to_string());
+    let [first, second] = orders
+        .each_ref()
+        .map(|it| it.order.as_ref().unwrap().code.to_string());
 
     let revoked = it.world.revoke(it.alice, &orders[0].grants[0]);
     assert_eq!(revoked.revoked[0].order, Some(first));

@@ -35,6 +35,7 @@ use super::{
     links::Links,
     mailboxes::{RelayLost, RelayState},
     messages::{Call, MailboxPair, Order, Outcome, Output, PostOrigin},
+    resting::RestingMailboxes,
 };
 use crate::{
     relay::{
@@ -51,6 +52,7 @@ const SLEEP_MAX: Duration = Duration::from_secs(3_600);
 pub struct Courier {
     pub out: Output,
     relays: BTreeMap<RelayUrl, RelayState>,
+    resting: BTreeMap<RelayUrl, RestingMailboxes>,
     links: Links,
     dials: Dials,
     /// How many relays have yet to answer for each relayed post that none has stored.
@@ -88,6 +90,7 @@ impl Courier {
         Self {
             out: Output::default(),
             relays: BTreeMap::new(),
+            resting: BTreeMap::new(),
             links: Links::default(),
             dials: Dials::default(),
             pending_answers: BTreeMap::new(),
@@ -109,6 +112,9 @@ impl Courier {
             Order::NetworkChanged => {
                 for place in self.relays.values_mut() {
                     place.restart_reads(now, &mut self.out);
+                }
+                for resting in self.resting.values_mut() {
+                    resting.restart_reads(now, &mut self.out);
                 }
                 for link in self.links.0.values_mut() {
                     link.schedule_ping(now);
@@ -150,7 +156,11 @@ impl Courier {
                     .assume_missing(&own_mailbox.secret, now);
                 self.open_mailbox(own_mailbox, now);
             }
+            RelayAction::Rest(own_mailbox) => self.rest_mailbox(own_mailbox, now),
             RelayAction::Close(OwnMailbox { relay, secret, .. }) => {
+                if let Some(resting) = self.resting.get_mut(&relay.url) {
+                    resting.remove(secret.name(), &mut self.out);
+                }
                 self.dials.on_mailbox_closed(&relay.url, secret.name());
                 relay_state(&mut self.relays, &relay, &mut *self.rng, now)
                     .close_mailbox(&secret, now);
@@ -209,6 +219,11 @@ impl Courier {
             secret,
             audience: serves,
         } = own_mailbox;
+        if let Some(resting) = self.resting.get_mut(&relay.url) {
+            resting.remove(secret.name(), &mut self.out);
+            resting.reroute(&relay, now, &mut self.out);
+        }
+
         let state = relay_state(&mut self.relays, &relay, &mut *self.rng, now);
         if state.access != relay {
             // Nothing more may take the old route, which may be the one without a proxy.
@@ -219,6 +234,30 @@ impl Courier {
             state.restart_reads(now, &mut self.out);
         }
         state.open_mailbox(&secret, serves, now, &mut self.out);
+    }
+
+    /// Goes on reading a peer's mailbox, but takes no more calls at it.
+    fn rest_mailbox(&mut self, own_mailbox: OwnMailbox, now: Instant) {
+        let OwnMailbox {
+            relay,
+            secret,
+            audience: MailboxAudience::Peer(peer),
+        } = own_mailbox
+        else {
+            return;
+        };
+
+        self.dials.on_mailbox_closed(&relay.url, secret.name());
+        if let Some(state) = self.relays.get_mut(&relay.url) {
+            state.release_mailbox(&secret, now);
+        }
+
+        let resting = self
+            .resting
+            .entry(relay.url.clone())
+            .or_insert_with(|| RestingMailboxes::new(relay.clone(), now));
+        resting.reroute(&relay, now, &mut self.out);
+        resting.insert(secret, peer, &mut self.out);
     }
 
     /// Queues the upload of a post for an absent peer to each of that peer's `mailboxes`. It
@@ -332,6 +371,11 @@ impl Courier {
                     state.on_opened(&names, &refused, now, &mut self.out);
                 }
             }
+            Outcome::OpenedResting { names, refused } => {
+                if let (Some(resting), Ok(refused)) = (self.resting.get_mut(relay), refused) {
+                    resting.on_opened(&names, &refused, &mut self.out);
+                }
+            }
             Outcome::OpenedForCall { name, is_open } => {
                 if let Some(state) = self.relays.get_mut(relay) {
                     state.finish_opening(name, is_open, &mut self.out);
@@ -382,6 +426,11 @@ impl Courier {
         mail: Result<ReadResponse, RelayError>,
         now: Instant,
     ) {
+        if let Some(resting) = self.resting.get_mut(relay)
+            && resting.awaits_read(number)
+        {
+            return resting.on_read(mail, now, &mut self.out);
+        }
         let Some(state) = self.relays.get_mut(relay) else {
             return;
         };
@@ -572,6 +621,7 @@ impl Courier {
         let Self {
             out,
             relays: places,
+            resting,
             links,
             dials,
             catch_up,
@@ -614,6 +664,13 @@ impl Courier {
         links.0.retain(|_, link| link.advance(now, out));
         places.retain(|_, state| !state.mailboxes.is_empty());
 
+        resting.retain(|_, mailboxes| !mailboxes.is_empty());
+        if out.events.len() < PENDING_EVENTS_MAX {
+            for mailboxes in resting.values_mut() {
+                mailboxes.advance(now, out);
+            }
+        }
+
         dials.report_finished(out);
 
         if !places.values().any(RelayState::is_catching_up)
@@ -636,7 +693,8 @@ impl Courier {
             return Collection::Pending;
         }
         let relays = self.relays.values().map(RelayState::collection);
-        relays.max().unwrap_or(Collection::Done)
+        let resting = self.resting.values().map(RestingMailboxes::collection);
+        relays.chain(resting).max().unwrap_or(Collection::Done)
     }
 
     /// Ends every link, dial and read. Only the last posts remain.
@@ -647,6 +705,9 @@ impl Courier {
         }
         for state in std::mem::take(&mut self.relays).into_values() {
             state.shut_down(&mut self.out);
+        }
+        for mut resting in std::mem::take(&mut self.resting).into_values() {
+            resting.cancel_read(&mut self.out);
         }
     }
 

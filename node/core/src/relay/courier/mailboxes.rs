@@ -279,6 +279,14 @@ impl RelayState {
         self.reservations.remove(name);
     }
 
+    /// Like [`Self::close_mailbox`], but the mailbox stays open at the relay.
+    pub fn release_mailbox(&mut self, secret: &MailboxSecret, now: Instant) {
+        if self.mailboxes.contains_key(&secret.name()) {
+            self.close_mailbox(secret, now);
+            self.mailbox_entry(secret.name(), secret, now).is_disposable = false;
+        }
+    }
+
     pub fn counters(&self) -> Vec<MailboxSecret> {
         let mailboxes = self
             .counters

@@ -74,7 +74,14 @@ pub enum Call {
         mailboxes: Vec<(MailboxSecret, Option<String>)>,
         wait: Duration,
     },
+    /// Reads resting mailboxes, without a reader.
+    ReadResting {
+        number: u64,
+        mailboxes: Vec<(MailboxSecret, Option<String>)>,
+        wait: Duration,
+    },
     Open(Vec<MailboxSecret>),
+    OpenResting(Vec<MailboxSecret>),
     /// Opens the mailbox for the answers to a dial.
     OpenForDial(RelayRoute),
     Reserve(Vec<(MailboxSecret, Vec<PassId>)>),
@@ -119,7 +126,9 @@ impl Call {
         match self {
             Self::OpenForDial(RelayRoute { passes, .. }) | Self::Post { passes, .. } => passes,
             Self::Read { .. }
+            | Self::ReadResting { .. }
             | Self::Open(_)
+            | Self::OpenResting(_)
             | Self::Reserve(_)
             | Self::Close(_)
             | Self::PostMarker { .. }
@@ -146,6 +155,10 @@ pub enum Outcome {
         mail: Result<ReadResponse, RelayError>,
     },
     Opened {
+        names: Vec<MailboxName>,
+        refused: Result<HashSet<MailboxName>, RelayError>,
+    },
+    OpenedResting {
         names: Vec<MailboxName>,
         refused: Result<HashSet<MailboxName>, RelayError>,
     },

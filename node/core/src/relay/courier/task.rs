@@ -115,7 +115,7 @@ impl CourierTask {
     fn start_calls(&mut self) {
         for (access, call) in std::mem::take(&mut self.courier.out.calls) {
             let read_number = match &call {
-                Call::Read { number, .. } => Some(*number),
+                Call::Read { number, .. } | Call::ReadResting { number, .. } => Some(*number),
                 _ => None,
             };
             let credentials = Credentials {
@@ -156,6 +156,18 @@ async fn perform(client: &RelayClient, call: Call) -> Outcome {
             mail: client.read(Some(reader), &mailboxes, wait).await,
         },
         Call::Open(secrets) => Outcome::Opened {
+            names: secrets.iter().map(|secret| secret.name()).collect(),
+            refused: client.open_mailboxes(&secrets).await,
+        },
+        Call::ReadResting {
+            number,
+            mailboxes,
+            wait,
+        } => Outcome::Read {
+            number,
+            mail: client.read_mailboxes(&mailboxes, wait).await,
+        },
+        Call::OpenResting(secrets) => Outcome::OpenedResting {
             names: secrets.iter().map(|secret| secret.name()).collect(),
             refused: client.open_mailboxes(&secrets).await,
         },

@@ -2,6 +2,7 @@
 
 mod idle;
 mod openings;
+mod resting;
 mod world;
 
 use std::time::{Duration, Instant};

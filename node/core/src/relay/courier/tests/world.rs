@@ -317,7 +317,9 @@ impl World {
                 let cancelled = std::mem::take(&mut office.out.cancelled_reads);
                 let is_cancelled = |call: &Call| {
                     matches!(
-                        call, Call::Read { number, .. } if cancelled.contains(number)
+                        call,
+                        Call::Read { number, .. } | Call::ReadResting { number, .. }
+                            if cancelled.contains(number)
                     )
                 };
                 self.waiting
@@ -386,6 +388,28 @@ impl World {
                     number: *number,
                     mail,
                 }
+            }
+            Call::ReadResting {
+                number,
+                mailboxes,
+                wait,
+            } => {
+                let mail = alive.map(|()| self.mail_without_reader(relay, mailboxes));
+                if mail == Ok(ReadResponse::default()) && !wait.is_zero() {
+                    return None;
+                }
+                Outcome::Read {
+                    number: *number,
+                    mail,
+                }
+            }
+            Call::OpenResting(secrets) => {
+                let Some(Outcome::Opened { names, refused }) =
+                    self.answer(relay, &Call::Open(secrets.clone()))
+                else {
+                    unreachable!()
+                };
+                Outcome::OpenedResting { names, refused }
             }
             Call::Open(secrets) if self.is_address_spent => Outcome::Opened {
                 names: secrets.iter().map(MailboxSecret::name).collect(),
@@ -537,6 +561,28 @@ impl World {
             });
         }
         mail
+    }
+
+    fn mail_without_reader(
+        &mut self,
+        relay: &RelayUrl,
+        mailboxes: &[(MailboxSecret, Option<String>)],
+    ) -> ReadResponse {
+        let reader = Reader {
+            secret: MailboxSecret::from_bytes([u8::MAX; 32]),
+            after: None,
+            forget: Vec::new(),
+            track: Vec::new(),
+            untrack: Vec::new(),
+        };
+        let namings = self.namings.clone();
+        let mail = self.mail(relay, &reader, mailboxes);
+        self.readers.remove(&reader.secret.name());
+        self.namings = namings;
+        ReadResponse {
+            reader: None,
+            ..mail
+        }
     }
 
     fn reports(&mut self, reader: &Reader) -> Vec<PresenceReport> {
