@@ -659,7 +659,11 @@ impl EngineState {
                 Ok(())
             }
             Event::MailboxMissing { peer, address } => match Relationship::find(tx, peer)? {
-                Some(mut peer) => Ok(peer.handle_missing_mailbox(tx, &address)?),
+                Some(mut peer) => {
+                    peer.handle_missing_mailbox(tx, &address)?;
+                    self.call_if_resting(tx, &peer);
+                    Ok(())
+                }
                 None => Ok(()),
             },
             Event::LinkDown { link } => self.on_link_down(tx, link),

@@ -162,7 +162,7 @@ pub(crate) fn has_unsettled(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bo
     Ok(false)
 }
 
-/// Whether a person stays connected to a company for an open case.
+/// Whether a person stays connected to a company for an open case, or for the confirmation of an end.
 pub(crate) fn any_needs_session(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
     for (_, case_type) in CASES {
         if case_type.any_needs_session((tx, peer))? {
@@ -198,7 +198,7 @@ trait CaseType {
     ) -> StepResult<()>;
     /// Whether a case of this type outlives the relationship and is not settled.
     fn has_unsettled(&self, side: OneSide<'_, '_>) -> StoreResult<bool>;
-    /// Whether an open case of this type keeps a person connected.
+    /// Whether a case of this type keeps a person connected.
     fn any_needs_session(&self, side: OneSide<'_, '_>) -> StoreResult<bool>;
     /// The ids of our cases of this type that the other side lacks or sees differently.
     fn disagreements(
@@ -270,7 +270,11 @@ impl<C: Case> CaseType for PhantomData<C> {
     }
 
     fn any_needs_session(&self, (tx, peer): OneSide<'_, '_>) -> StoreResult<bool> {
-        Ok(C::load_open_with(tx, peer)?.iter().any(C::needs_session))
+        if C::load_open_with(tx, peer)?.iter().any(C::needs_session) {
+            return Ok(true);
+        }
+        let awaits_confirmation = |case: &C| case.is_over() && !case.is_settled();
+        Ok(C::OUTLIVES_RELATIONSHIP && C::load_all_with(tx, peer)?.iter().any(awaits_confirmation))
     }
 
     fn disagreements(

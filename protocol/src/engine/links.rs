@@ -15,14 +15,12 @@ use crate::{
     },
     operations::restore,
     peer::{
-        case::Case,
         domain, log,
         relationship::{KeySet, Relationship},
         watch_event,
     },
-    sharing::grant::Grant,
     step::{
-        command::{EventKind, NodeKind, PeerState},
+        command::EventKind,
         effect::{Channel, Effect, Message, SessionRef},
         store::StoreResult,
         tx::{StepResult, Tx},
@@ -331,13 +329,8 @@ impl EngineState {
             self.dialler.add(id, tx.now.running);
             self.add_to_waiting_list(tx, &relationship)?;
         }
-        // She has hung up because nothing is open, and a call would show us when she is online.
-        let may_rest = self.settings.is_company()
-            && relationship.their_profile.kind == NodeKind::Person
-            && relationship.state == PeerState::Paired
-            && !lacks_entries
-            && Grant::load_open_with(tx, id)?.is_empty();
-        if may_rest || !wants_contact(tx, &relationship)? {
+        self.leave_alone_if_level(tx, &relationship)?;
+        if !wants_contact(tx, &relationship)? {
             self.dialler.remove(id);
         }
 

@@ -108,7 +108,7 @@ impl EngineState {
 
     /// Whether the profile that we last sent to a peer has no address, or one that we no longer
     /// listen on. It is `false` while our network is down.
-    fn knows_stale_address(&self, peer: &Relationship) -> bool {
+    pub(super) fn knows_stale_address(&self, peer: &Relationship) -> bool {
         peer.announced_profile
             .as_ref()
             .is_some_and(|sent| self.addresses.is_outdated(&sent.addresses))

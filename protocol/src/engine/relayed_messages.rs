@@ -503,6 +503,7 @@ impl EngineState {
             }
         })?;
         mailboxes::update_mailboxes(tx, &mut relationship)?;
+        self.leave_alone_if_level(tx, &relationship)?;
         // Our answer contests a claim, and a phone may be closed again in a second. Only the first
         // warning skips the delays, so that a peer can't spend our quota at the relay.
         if !was_warned && relationship.doubts.is_warned(tx.wall()) {

@@ -17,10 +17,11 @@ use crate::{
         time::Timestamp,
     },
     peer::{case::Case, domain, log, platform::Platform, relationship::Relationship},
-    sharing::{ask::Ask, recalls},
+    sharing::{ask::Ask, delivery, grant::Grant, recalls},
     step::{
-        command::{NodeKind, PeerState},
+        command::{Mode, NodeKind, PeerState},
         store::StoreResult,
+        table::Key,
         tx::{StepResult, Tx},
     },
 };
@@ -71,9 +72,12 @@ impl EngineState {
         };
 
         if !self.classify(tx, &peer)? {
-            if self.end_rest(tx, &peer) {
-                self.dialler.dial_now(id, tx.now.running);
-            }
+            self.call_if_resting(tx, &peer);
+            return Ok(());
+        }
+        // A slow answer may bring the notice for which she has called.
+        if self.sessions.unanswered_since(id).is_some() || self.sessions.has_pending_hello(id) {
+            self.rests.on_activity(id, tx.now.running);
             return Ok(());
         }
 
@@ -91,6 +95,44 @@ impl EngineState {
         // The end of a session schedules the call itself.
         if !is_connected {
             self.schedule_call(tx, &peer)?;
+        }
+        Ok(())
+    }
+
+    /// Ends a company's rest with a call. It does nothing for any other peer.
+    pub(super) fn call_if_resting(&mut self, tx: &mut Tx<'_>, peer: &Relationship) {
+        if self.end_rest(tx, peer) {
+            self.dialler.dial_now(peer.id, tx.now.running);
+        }
+    }
+
+    /// Has a company stop dialling a customer who may rest, since its calls would go unanswered or
+    /// show it when she is online.
+    pub(super) fn leave_alone_if_level(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+    ) -> StepResult<()> {
+        let is_level_customer = self.settings.is_company()
+            && peer.their_profile.kind == NodeKind::Person
+            && peer.state == PeerState::Paired
+            && !self.sessions.is_connected(peer.id)
+            && !self.knows_stale_address(peer)
+            && !log::load_own(tx, peer)?.has_unacknowledged();
+        if !is_level_customer {
+            return Ok(());
+        }
+
+        for grant in Grant::load_open_with(tx, peer.id)? {
+            let is_copy_of_ours = grant.is_ours() && matches!(grant.mode, Mode::Give | Mode::Once);
+            if !is_copy_of_ours || delivery::is_due(tx, &grant)? {
+                return Ok(());
+            }
+        }
+
+        self.dialler.remove(peer.id);
+        if tx.has(&Key::peer_to_dial(peer.id))? {
+            tx.delete(&Key::peer_to_dial(peer.id));
         }
         Ok(())
     }
@@ -158,8 +200,7 @@ fn is_idle(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<bool> {
         && !peer.has_former_mailboxes(tx)?
         && !log::load_own(tx, peer)?.has_unacknowledged()
         && !recalls::has_unconfirmed(tx, peer)?
-        && !cases::any_needs_session(tx, peer.id)?
-        && !cases::has_unsettled(tx, peer.id)?)
+        && !cases::any_needs_session(tx, peer.id)?)
 }
 
 /// The longest time between two calls.

@@ -15,7 +15,7 @@ use crate::{
         time::Timestamp,
     },
     peer::{
-        capabilities::ignore_peer_too_old, case::Case, incarnation::former_logs, log,
+        capabilities::ignore_peer_too_old, case::Case, domain, incarnation::former_logs, log,
         relationship::Relationship, watch_event,
     },
     sharing::grant::{Grant, hex, overlap},
@@ -206,6 +206,7 @@ pub(crate) fn store_notice(
     else {
         return Ok(());
     };
+    domain::check_once(tx, peer)?;
 
     let mut affected = Vec::new();
     for (id, index) in named {

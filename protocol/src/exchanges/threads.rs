@@ -35,6 +35,7 @@ use crate::{
     peer::{
         budget::{self, Budget},
         capabilities::ignore_peer_too_old,
+        domain,
         entry_handler::{AfterEnd, Authorized, EntryHandler, LogMessages},
         incarnation, log,
         relationship::Relationship,
@@ -270,6 +271,8 @@ impl EntryHandler for MessageEntry {
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
     ) -> StepResult<()> {
+        domain::check_once(tx, peer)?;
+
         let mut thread = Thread::load_or_default(tx, peer.id)?;
         thread.received_today += 1;
 

@@ -539,7 +539,6 @@ impl Dialler {
             *contact = Contact {
                 next_dial: Some(now.running + wait),
                 visit: Some(visit),
-                problem: contact.problem,
                 ..Contact::default()
             };
         }

@@ -270,7 +270,7 @@ struct DomainChecks {
     next_check_at: Timestamp,
     /// When the file was last fetched.
     fetched_at: Timestamp,
-    /// The peer was not reached, and the file is to be read for its addresses.
+    /// The file is to be read out of turn, usually for the addresses of a peer that was not reached.
     needs_addresses: bool,
     /// The addresses of the company's shards, as the file last listed them.
     shards: PeerShards,
@@ -299,6 +299,10 @@ impl DomainChecks {
             Some((checked, result)) if checked == claim => Some(*result),
             _ => None,
         }
+    }
+
+    fn is_paused(&self) -> bool {
+        self.next_check_at == Timestamp::NEVER
     }
 
     /// Whether a claim names the proven domain with another key.
@@ -337,7 +341,9 @@ impl DomainChecks {
         // The hour is random, so that the web host cannot use it to recognise who is checking.
         let jitter = Duration::from_secs(tx.rng.next_u64() % DAY.as_secs());
         self.failures = 0;
-        self.next_check_at = now.after(6 * DAY + jitter);
+        if !self.is_paused() {
+            self.next_check_at = now.after(6 * DAY + jitter);
+        }
     }
 
     /// Records a check that proved nothing, and schedules the next one with exponential backoff,
@@ -411,9 +417,24 @@ pub(crate) fn schedule_check(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResul
 pub(crate) fn pause_checks(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let mut checks = DomainChecks::load_or_default(tx, peer.id)?;
     let result = current_claim(tx, peer).and_then(|claim| checks.result_for(&claim));
-    if result == Some(CheckResult::Named) && checks.next_check_at != Timestamp::NEVER {
+    if result == Some(CheckResult::Named) && !checks.is_paused() {
         checks.next_check_at = Timestamp::NEVER;
         tx.put(&DomainChecks::key(peer.id), &checks);
+    }
+    Ok(())
+}
+
+/// Has the file of a domain whose checks are paused fetched once, unless that was done in the last
+/// six days. She is about to read what that company has written.
+pub(crate) fn check_once(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
+    let mut checks = DomainChecks::load_or_default(tx, peer.id)?;
+    if checks.is_paused()
+        && tx.wall().since(checks.fetched_at) >= 6 * DAY
+        && let Some(claim) = current_claim(tx, peer)
+    {
+        checks.needs_addresses = true;
+        tx.put(&DomainChecks::key(peer.id), &checks);
+        watch_event::emit_for_case(tx, peer, EventKind::DomainNamed, claim.domain);
     }
     Ok(())
 }
@@ -421,7 +442,7 @@ pub(crate) fn pause_checks(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<
 /// Undoes [`pause_checks`]. The check is due at once if one was left out.
 pub(crate) fn resume_checks(tx: &mut Tx<'_>, peer: &Relationship) -> StoreResult<()> {
     let mut checks = DomainChecks::load_or_default(tx, peer.id)?;
-    if checks.next_check_at == Timestamp::NEVER
+    if checks.is_paused()
         && let Some((claim, confirmed_at)) = &checks.proven
     {
         checks.next_check_at = confirmed_at.after(6 * DAY);
@@ -535,13 +556,16 @@ pub fn status(tx: &Tx<'_>, peer: &Relationship) -> StoreResult<Option<Standing>>
     let is_new_key = claim.as_ref().is_some_and(|claim| checks.is_new_key(claim));
     let has_new_card_key =
         checks.last.is_none() && claim.as_ref().is_some_and(|claim| checks.is_proven(claim));
-    // A proof is checked again within seven days, so one that is eight days old is stale.
+    // A proof is checked again within seven days, so one that is eight days old is stale, unless the
+    // checks are paused.
     let state = match (&checks.proven, result) {
         (Some(_), None) if (is_new_key && was_named) || has_new_card_key => State::Checking,
         (None, None) => State::Checking,
         (None, Some(CheckResult::NotNamed)) => State::Denied,
         (None, Some(_)) => State::Unchecked,
-        (Some((_, at)), Some(CheckResult::Named)) if tx.wall().since(*at) < 8 * DAY => {
+        (Some((_, at)), Some(CheckResult::Named))
+            if checks.is_paused() || tx.wall().since(*at) < 8 * DAY =>
+        {
             State::Proven
         }
         (Some(_), Some(CheckResult::Named | CheckResult::NoAnswer)) => State::Stale,

@@ -321,6 +321,10 @@ impl Case for Proposal {
         false
     }
 
+    fn needs_session(&self) -> bool {
+        self.is_ours && self.body.state() == NegotiationState::Proposed
+    }
+
     fn not_found(id: &str) -> Refusal {
         Refusal::NoSuchCase {
             id: id.to_owned(),

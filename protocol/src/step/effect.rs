@@ -160,7 +160,7 @@ pub enum RelayAction {
         outbound_id: OutboundId,
     },
     /// Like [`Self::Open`] for a peer's mailbox, but it takes no calls until it is opened again, and
-    /// the relay reports it absent.
+    /// the relay reports it absent. One that is missing there is reported, and not opened.
     Rest(OwnMailbox),
     /// Stops reading a mailbox, and closes it at its relay.
     Close(OwnMailbox),

@@ -55,7 +55,7 @@ impl EngineState {
         audit::note(tx, id, AuditAction::Read, why.purpose.as_ref(), &paths);
 
         let can_be_asked = relationship.state == PeerState::Paired && relationship.can_be_dialled();
-        if can_be_asked && self.delayed_reads.should_delay(id) {
+        if can_be_asked && self.delayed_reads.should_delay(id) && !self.rests.is_resting(id) {
             self.delayed_reads
                 .delay(ticket, id, peer, paths, why, tx.now.running);
             if !self.sessions.is_connected(id) {
@@ -83,6 +83,7 @@ impl EngineState {
                 // The lender may be online with nothing to send. Any message from it renews the
                 // lease.
                 self.dialler.add(id, tx.now.running);
+                self.call_if_resting(tx, &relationship);
                 self.dial_due_peers(tx)?;
                 let is_connecting =
                     self.dialler.is_dialling(id) || self.sessions.has_pending_hello(id);

@@ -29,7 +29,7 @@ use allod_sim::{
 use super::{gift_acceptance::accept, restore::backup};
 
 const TOTALS: &str = "invoice/*/total";
-const GIFT: GrantOptions = GrantOptions {
+pub const GIFT: GrantOptions = GrantOptions {
     mode: Mode::Give,
     until: None,
     lease: None,

@@ -10,11 +10,12 @@ use allod_protocol::{
     },
     model::limits::{CALL_DAILY, CALL_MONTHLY, REST_AFTER, RESTORE_PAUSE},
     peer::domain::NextCheck,
-    step::command::{EventKind, PeerState},
+    sharing::terms::{Propose, sets::SetsTask},
+    step::command::{DomainState, EventKind, PeerState},
 };
 use allod_sim::{World, network::NodeId};
 
-use super::address_discovery::proven;
+use super::{address_discovery::proven, gifts::GIFT};
 
 const CITY: &str = "contact/me/city";
 const MINUTE: Duration = Duration::from_secs(60);
@@ -119,6 +120,42 @@ fn a_company_with_nothing_open_sees_only_her_calls_and_not_her_starts() {
 }
 
 #[test]
+fn neither_an_invoice_nor_signed_terms_keep_her_connected() {
+    for way in WAYS {
+        let (mut world, alice, shop, grant) = lent(9, way);
+        let terms = "SD-BASE-DP".to_owned();
+        world.run_ok(shop, SetsTask::Accept(vec![terms.clone()]));
+        let proposal = Propose {
+            peer: "shop".into(),
+            terms,
+            until: None,
+        };
+        world.run_ok(alice, proposal);
+        world.set_about(shop, "invoice/7/total", "12", "alice");
+        world.grant_on(shop, alice, ["invoice/*/total"], GIFT);
+        world.revoke(alice, &grant);
+        world.run_for(REST_AFTER + MINUTE);
+
+        world.happened.clear();
+        world.run_for(HOUR);
+        assert!(!world.peer(shop, alice).online, "{way:?}");
+        assert_eq!(times_seen(&world, shop), 0, "{way:?}");
+    }
+}
+
+#[test]
+fn she_calls_when_the_relay_has_lost_her_mailbox() {
+    let (mut world, alice, shop) = resting(10, Way::Relay);
+    world.wipe_relays();
+    world.run_for(10 * MINUTE);
+    assert_eq!(times_seen(&world, shop), 1);
+
+    report_leak(&mut world, shop);
+    world.run_for(MINUTE);
+    assert_eq!(world.run_ok(alice, ListBreaches).len(), 1);
+}
+
+#[test]
 fn a_new_loan_or_message_of_hers_goes_out_at_once() {
     for way in WAYS {
         let (mut world, alice, shop) = resting(3, way);
@@ -160,6 +197,7 @@ fn a_notice_of_a_leak_and_a_request_arrive_and_keep_no_session() {
         world.run_for(HOUR);
         assert!(!world.peer(shop, alice).online, "{way:?}");
         assert_eq!(times_seen(&world, shop), 0, "{way:?}");
+        assert!(world.peer(shop, alice).last_problem.is_none(), "{way:?}");
     }
 }
 
@@ -223,6 +261,8 @@ fn the_site_of_a_resting_company_is_checked_again_for_a_request_or_a_rule() {
         world.run_for(REST_AFTER + MINUTE);
         world.run_for(8 * DAY);
         assert!(wait(&mut world) > 365 * DAY);
+        let domain = world.peer(alice, shop).domain.unwrap();
+        assert_eq!(domain.state, DomainState::Proven);
 
         if has_rule {
             let rule = Rule {

@@ -371,11 +371,6 @@ impl Courier {
                     state.on_opened(&names, &refused, now, &mut self.out);
                 }
             }
-            Outcome::OpenedResting { names, refused } => {
-                if let (Some(resting), Ok(refused)) = (self.resting.get_mut(relay), refused) {
-                    resting.on_opened(&names, &refused, &mut self.out);
-                }
-            }
             Outcome::OpenedForCall { name, is_open } => {
                 if let Some(state) = self.relays.get_mut(relay) {
                     state.finish_opening(name, is_open, &mut self.out);

@@ -81,7 +81,6 @@ pub enum Call {
         wait: Duration,
     },
     Open(Vec<MailboxSecret>),
-    OpenResting(Vec<MailboxSecret>),
     /// Opens the mailbox for the answers to a dial.
     OpenForDial(RelayRoute),
     Reserve(Vec<(MailboxSecret, Vec<PassId>)>),
@@ -128,7 +127,6 @@ impl Call {
             Self::Read { .. }
             | Self::ReadResting { .. }
             | Self::Open(_)
-            | Self::OpenResting(_)
             | Self::Reserve(_)
             | Self::Close(_)
             | Self::PostMarker { .. }
@@ -155,10 +153,6 @@ pub enum Outcome {
         mail: Result<ReadResponse, RelayError>,
     },
     Opened {
-        names: Vec<MailboxName>,
-        refused: Result<HashSet<MailboxName>, RelayError>,
-    },
-    OpenedResting {
         names: Vec<MailboxName>,
         refused: Result<HashSet<MailboxName>, RelayError>,
     },

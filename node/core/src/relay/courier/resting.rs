@@ -1,12 +1,9 @@
 //! Our mailboxes at one relay that take posts but no calls.
 //!
 //! They are read without a reader, so the relay reports them absent to the peers that track them.
-//! Nothing that is found in them is answered.
+//! Nothing that is found in them is answered. One that is missing is left to the engine.
 
-use std::{
-    collections::{BTreeMap, HashSet},
-    time::Duration,
-};
+use std::{collections::BTreeMap, time::Duration};
 
 use allod_protocol::{
     model::{
@@ -18,7 +15,7 @@ use allod_protocol::{
 };
 
 use super::{
-    limits::{ITEMS_MAX, PAUSE_AFTER_REFUSED_OPEN, PAUSE_MAX, PAUSE_MIN},
+    limits::{ITEMS_MAX, PAUSE_MAX, PAUSE_MIN},
     messages::{Call, Output},
 };
 use crate::{
@@ -30,7 +27,7 @@ use crate::{
     system::Instant,
 };
 
-/// The resting mailboxes at one relay, and the one call about them that is under way.
+/// The resting mailboxes at one relay, and their one read.
 pub struct RestingMailboxes {
     access: RelayAccess,
     mailboxes: BTreeMap<MailboxName, Mailbox>,
@@ -42,16 +39,14 @@ pub struct RestingMailboxes {
     has_answered: bool,
     /// Reads that failed in a row.
     failures: u32,
-    /// The earliest times for the next read and the next opening.
+    /// The earliest time for the next read.
     read_at: Instant,
-    open_at: Instant,
 }
 
 struct Mailbox {
     secret: MailboxSecret,
     peer: RelationshipId,
     cursor: Option<String>,
-    is_missing: bool,
 }
 
 impl RestingMailboxes {
@@ -64,7 +59,6 @@ impl RestingMailboxes {
             has_answered: false,
             failures: 0,
             read_at: now,
-            open_at: now,
         }
     }
 
@@ -74,7 +68,6 @@ impl RestingMailboxes {
             secret,
             peer,
             cursor: None,
-            is_missing: false,
         };
         self.mailboxes.insert(mailbox.secret.name(), mailbox);
         self.has_answered = false;
@@ -103,17 +96,8 @@ impl RestingMailboxes {
         self.read_at = now;
     }
 
-    /// Opens the missing mailboxes, and starts the next read, as far as that is due.
+    /// Starts the next read, if that is due.
     pub fn advance(&mut self, now: Instant, out: &mut Output) {
-        let missing = self.mailboxes.values().filter(|mailbox| mailbox.is_missing);
-        let secrets = missing.map(|mailbox| mailbox.secret.clone());
-        let secrets = Vec::from_iter(secrets.take(MAILBOXES_PER_CALL_MAX));
-        if !secrets.is_empty() && out.is_due(self.open_at, now) {
-            self.open_at = now + PAUSE_AFTER_REFUSED_OPEN;
-            let call = Call::OpenResting(secrets);
-            out.calls.push((self.access.clone(), call));
-        }
-
         if self.read.is_none() && out.is_due(self.read_at, now) {
             self.start_read(now, out);
         }
@@ -141,7 +125,7 @@ impl RestingMailboxes {
         self.read_at = started_at + PAUSE_MIN;
 
         for name in mail.missing.iter().filter_map(|name| from_hex(name)) {
-            self.mark_missing(MailboxName(name), out);
+            self.report_missing(MailboxName(name), out);
         }
 
         let mut room = ITEMS_MAX;
@@ -160,24 +144,6 @@ impl RestingMailboxes {
                     let peer = mailbox.peer;
                     out.events.push_back(Event::Collected { peer, post });
                 }
-            }
-        }
-    }
-
-    /// Handles the outcome of opening the mailboxes `names`, which lists those that were refused.
-    pub fn on_opened(
-        &mut self,
-        names: &[MailboxName],
-        refused: &HashSet<MailboxName>,
-        out: &mut Output,
-    ) {
-        for name in names.iter().filter(|name| !refused.contains(name)) {
-            let address = self.address_of(*name);
-            if let Some(mailbox) = self.mailboxes.get_mut(name) {
-                mailbox.is_missing = false;
-                let peer = mailbox.peer;
-                out.events.push_back(Event::MailboxOpened { peer, address });
-                self.cancel_read(out);
             }
         }
     }
@@ -209,24 +175,21 @@ impl RestingMailboxes {
         self.mailboxes.is_empty()
     }
 
-    /// Queues a read of the open mailboxes. If they are too many for one, they take turns.
+    /// Queues a read of the mailboxes. If they are too many for one, they take turns.
     fn start_read(&mut self, now: Instant, out: &mut Output) {
         let after = self.read_through.take();
         let mut open = self
             .mailboxes
             .iter()
-            .filter(|(name, mailbox)| Some(**name) > after && !mailbox.is_missing)
+            .filter(|(name, _)| Some(**name) > after)
             .map(|(_, mailbox)| (mailbox.secret.clone(), mailbox.cursor.clone()));
         let mailboxes = Vec::from_iter(open.by_ref().take(MAILBOXES_PER_CALL_MAX));
         if open.next().is_some() {
             self.read_through = mailboxes.last().map(|(secret, _)| secret.name());
         }
         if mailboxes.is_empty() {
-            // With all mailboxes missing, there is nothing to collect.
-            self.has_answered = true;
-            self.read_at = now + PAUSE_MIN;
-            out.wake_at(self.read_at);
-            return;
+            // Those whose turn it was have gone, so the next round begins.
+            return out.wake_at(now);
         }
 
         let number = out.next_number();
@@ -244,22 +207,12 @@ impl RestingMailboxes {
         self.read = Some((number, now));
     }
 
-    fn mark_missing(&mut self, name: MailboxName, out: &mut Output) {
-        let address = self.address_of(name);
-        if let Some(mailbox) = self.mailboxes.get_mut(&name)
-            && !std::mem::replace(&mut mailbox.is_missing, true)
-        {
-            mailbox.cursor = None;
-            let peer = mailbox.peer;
+    fn report_missing(&mut self, name: MailboxName, out: &mut Output) {
+        if let Some(Mailbox { peer, .. }) = self.mailboxes.remove(&name) {
+            let relay = self.access.url.clone();
+            let address = MailboxAddress { relay, name };
             out.events
                 .push_back(Event::MailboxMissing { peer, address });
-        }
-    }
-
-    fn address_of(&self, name: MailboxName) -> MailboxAddress {
-        MailboxAddress {
-            relay: self.access.url.clone(),
-            name,
         }
     }
 }

@@ -167,10 +167,6 @@ async fn perform(client: &RelayClient, call: Call) -> Outcome {
             number,
             mail: client.read_mailboxes(&mailboxes, wait).await,
         },
-        Call::OpenResting(secrets) => Outcome::OpenedResting {
-            names: secrets.iter().map(|secret| secret.name()).collect(),
-            refused: client.open_mailboxes(&secrets).await,
-        },
         Call::OpenForDial(route) => Outcome::OpenedForCall {
             name: route.reply.name(),
             is_open: client

@@ -60,18 +60,13 @@ fn a_mailbox_that_is_opened_after_its_rest_takes_calls_again() {
 }
 
 #[test]
-fn a_resting_mailbox_that_its_relay_has_lost_is_opened_again() {
+fn a_resting_mailbox_that_its_relay_has_lost_is_reported_once() {
     let mut world = resting();
-    world
-        .mailboxes
-        .remove(&(access("one").url, route("one").to));
+    let mailbox = (access("one").url, route("one").to);
+    world.mailboxes.remove(&mailbox);
     world.pass(PAUSE_MAX);
     assert!(matches!(
         world.mailbox_news[..],
-        [Event::MailboxMissing { .. }, Event::MailboxOpened { .. }]
+        [Event::MailboxMissing { .. }]
     ));
-
-    world.put("one", BO, relayed());
-    world.pass(PAUSE_MIN);
-    assert!(matches!(world.events(BO)[..], [Event::Collected { .. }]));
 }

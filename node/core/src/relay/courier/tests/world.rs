@@ -403,14 +403,6 @@ impl World {
                     mail,
                 }
             }
-            Call::OpenResting(secrets) => {
-                let Some(Outcome::Opened { names, refused }) =
-                    self.answer(relay, &Call::Open(secrets.clone()))
-                else {
-                    unreachable!()
-                };
-                Outcome::OpenedResting { names, refused }
-            }
             Call::Open(secrets) if self.is_address_spent => Outcome::Opened {
                 names: secrets.iter().map(MailboxSecret::name).collect(),
                 refused: Err(RelayError::Refused {
