@@ -267,7 +267,8 @@ mod tests {
         let newer = last_check(99);
         assert_eq!((newer.ok, newer.id), (false, "node-home-newer"));
         assert_eq!(newer.facts, [("version", Fact::Number(99))]);
-        assert_eq!(last_check(config::FORMAT - 1).id, "node-home-older");
+        assert_eq!(last_check(7).id, "node-home-older");
+        assert_eq!(last_check(8).id, "doctor-not-running");
         assert_eq!(last_check(config::FORMAT).id, "doctor-not-running");
     }
 

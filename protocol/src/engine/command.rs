@@ -828,6 +828,7 @@ impl EngineState {
                 None if !relationship.can_be_dialled() => {}
                 None => self.dialler.dial_now(relationship.id, tx.now.running),
             }
+            self.stay_in_contact(tx, relationship.id);
             peers.push(self.peer_view(tx, &relationship)?);
         }
 

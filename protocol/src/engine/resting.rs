@@ -47,8 +47,8 @@ impl EngineState {
         Ok(is_idle)
     }
 
-    /// Keeps a person in contact with a peer for a while, since she has written to it and may get
-    /// an answer.
+    /// Keeps a person in contact with a peer for a while, since she has written to it or asked for
+    /// its news.
     pub(super) fn stay_in_contact(&mut self, tx: &Tx<'_>, id: RelationshipId) {
         if self.settings.kind == NodeKind::Person {
             self.rests.mark_busy(id, tx.now.running);

@@ -449,7 +449,7 @@ fn a_peer_was_last_seen_when_it_left_and_its_lease_counts_from_then() {
     }) else {
         panic!("grants");
     };
-    assert_eq!(grants.items[0].lease_until, Some(met.after(28 * DAY)));
+    assert_eq!(grants.items[0].lease_until, Some(met.after(51 * DAY)));
 }
 
 #[test]

@@ -536,6 +536,7 @@ impl Simulation {
             self.world.announce_restore(*restored);
         }
         self.have_companies_meet();
+        self.bring_calls_forward();
         // Heads signed in the future are accepted only when their time has come.
         self.world
             .run_for(Duration::from_millis(self.wrong_by_ms) + Duration::from_secs(2_700));
@@ -544,6 +545,10 @@ impl Simulation {
             self.wait_for_posts();
             // Two restored peers may meet only during that wait, and have loans to resume.
             self.resume_all();
+        }
+
+        if self.bring_calls_forward() {
+            self.world.run_for(Duration::from_secs(900));
         }
 
         // A grant may end after its holder's system has followed, which then has to follow again.
@@ -606,6 +611,27 @@ impl Simulation {
                 }
             }
         }
+    }
+
+    /// Has each person call the companies that rest, which she would do only within a month. Returns
+    /// whether there are any.
+    fn bring_calls_forward(&mut self) -> bool {
+        let mut has_called = false;
+        for id in self.ids() {
+            if self.world.nodes[id.0].kind != NodeKind::Person || !self.world.is_running(id) {
+                continue;
+            }
+            for known in self.world.known_peers(id) {
+                let name = known.petname.clone().into();
+                let shown = self.world.try_run(id, command::Peer { name });
+                if shown.is_ok_and(|shown| shown.next_visit.is_some()) {
+                    let peer = known.petname.into();
+                    self.world.command(id, command::Sync { peer: Some(peer) });
+                    has_called = true;
+                }
+            }
+        }
+        has_called
     }
 
     /// Has every node resume what restores have suspended, and lets that arrive.

@@ -4,10 +4,7 @@
 use std::time::Duration;
 
 use allod_protocol::{
-    model::{
-        refusal::{Code, Refusal},
-        time::Timestamp,
-    },
+    model::refusal::{Code, Refusal},
     peer::domain::{CheckResult, ListedAddresses, ManageDomain, NextCheck, RecordCheck},
     step::command::{self, Delivery, Mode, UnconfirmedPurge},
 };
@@ -195,7 +192,7 @@ fn a_revocation_that_has_not_arrived_is_shown_as_that_until_an_invitation_leads_
 }
 
 #[test]
-fn what_was_lent_once_and_without_an_end_is_said_to_be_readable_until_the_company_hears() {
+fn what_was_lent_once_and_without_an_end_is_said_to_be_readable_until_its_lease_ends() {
     let (mut world, alice, shop, _) = lent(2_802);
     let once = world.grant_on(
         alice,
@@ -212,13 +209,14 @@ fn what_was_lent_once_and_without_an_end_is_said_to_be_readable_until_the_compan
     assert_eq!(world.peer(alice, shop).undelivered_revocations, None);
 
     world.revoke(alice, &once);
+    let last_seen = world.peer(alice, shop).last_seen.unwrap();
     assert_eq!(
         world
             .peer(alice, shop)
             .undelivered_revocations
             .unwrap()
             .readable_until,
-        Timestamp::NEVER
+        last_seen.after(Duration::from_secs(90 * 86_400))
     );
 }
 

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_protocol::{
     model::{
-        limits::{LEASE_DEFAULT, TEXT_MAX_BYTES},
+        limits::{LEASE_DEFAULT, LEASE_MAX, TEXT_MAX_BYTES},
         purpose::Purpose,
         refusal::{Code, Refusal},
     },
@@ -344,7 +344,11 @@ fn an_answer_lends_on_the_terms_that_were_asked_for_and_no_others() {
     let (mut world, alice, shop) = with_contact(68);
     let mut asked = Vec::new();
     let mut lent = Vec::new();
-    for mode in [Mode::Follow, Mode::Once, Mode::Reference] {
+    for (mode, lease) in [
+        (Mode::Follow, Some(LEASE_DEFAULT)),
+        (Mode::Once, Some(LEASE_MAX)),
+        (Mode::Reference, None),
+    ] {
         let until = Some(
             world
                 .wall_clock(shop)
@@ -383,7 +387,7 @@ fn an_answer_lends_on_the_terms_that_were_asked_for_and_no_others() {
             .into_iter()
             .find(|row| row.id.to_string() == grant);
         lent.extend(row.map(|row| (row.mode, row.not_after, row.lease())));
-        asked.push((mode, until, (mode == Mode::Follow).then_some(LEASE_DEFAULT)));
+        asked.push((mode, until, lease));
     }
     assert_eq!(lent, asked);
 }

@@ -310,7 +310,7 @@ fn a_lease_that_is_over_is_renewed_where_its_owner_is_there_to_be_asked() {
         }
     }
 
-    world.run_for(Duration::from_secs(8 * 86_400));
+    world.run_for(Duration::from_secs(31 * 86_400));
     assert_eq!(
         line(&world, bank, shop),
         None,
@@ -320,7 +320,7 @@ fn a_lease_that_is_over_is_renewed_where_its_owner_is_there_to_be_asked() {
 
     // A peer that does not answer is not asked repeatedly.
     world.stop(bank);
-    world.run_for(Duration::from_secs(8 * 86_400));
+    world.run_for(Duration::from_secs(31 * 86_400));
     assert_eq!(world.refused(shop, bank, CITY), Code::LeaseOver);
 
     let before = world.now_us;

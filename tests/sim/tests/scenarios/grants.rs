@@ -724,22 +724,14 @@ fn nothing_is_lent_on_terms_that_cannot_be() {
         "it has no street"
     );
 
-    for mode in [Mode::Once, Mode::Reference] {
-        let terms = GrantOptions {
-            mode,
-            until: None,
-            lease: Some(DAY),
-        };
-        let command = world.grant_command(alice, shop, &["contact/me/city"], &terms);
-        let refused = world
-            .try_run(alice, command)
-            .map_err(|refusal| refusal.id());
-        assert_eq!(
-            refused.err(),
-            Some("no-lease"),
-            "nobody is told that this has one"
-        );
-    }
+    let terms = GrantOptions {
+        mode: Mode::Reference,
+        until: None,
+        lease: Some(DAY),
+    };
+    let command = world.grant_command(alice, shop, &["contact/me/city"], &terms);
+    let refused = world.try_run(alice, command).unwrap_err();
+    assert_eq!(refused.id(), "no-lease", "a live read leaves no copy");
     assert!(world.stored_grants(alice, Direction::Given).is_empty());
 
     for selectors in [&[][..], &["contact/me/city", "contact/me/city"], &many] {

@@ -431,7 +431,8 @@ fn one_shop_gets_her_office_and_never_her_home() {
         world.try_run(alice, again).is_err(),
         "her home is no default"
     );
-    world.run_ok(alice, replace(&loan, HOME));
+    assert!(world.try_run(alice, replace(&loan, HOME)).is_err());
+    lend_whole(&mut world, alice, shop, Mode::Follow, HOME);
     assert_eq!(settled(&mut world, shop), RENO);
 }
 
@@ -469,7 +470,8 @@ fn an_address_that_is_removed_and_saved_again_reaches_none_of_its_old_loans() {
         world.confirm_restore(alice, shop);
         assert_eq!(by_loan(&mut world, shop), [""; 0]);
 
-        world.run_ok(alice, replace(&loan, OFFICE));
+        assert!(world.try_run(alice, replace(&loan, OFFICE)).is_err());
+        lend_whole(&mut world, alice, shop, Mode::Follow, OFFICE);
         assert_eq!(by_loan(&mut world, shop), [RENO]);
     }
 }

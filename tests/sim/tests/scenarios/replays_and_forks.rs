@@ -292,7 +292,7 @@ fn a_head_that_is_hours_ahead_lengthens_no_lease() {
         world.steps - before
     );
 
-    world.run_for(Duration::from_secs(7 * 86_400));
+    world.run_for(Duration::from_secs(30 * 86_400));
     let refusal = world.read(shop, alice, "contact/me/city").unwrap_err();
     assert_eq!(
         refusal,

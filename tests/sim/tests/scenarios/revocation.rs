@@ -549,7 +549,7 @@ fn the_end_of_a_lease_that_is_told_is_true_also_after_a_crash_in_a_long_session(
 }
 
 #[test]
-fn no_end_is_told_of_what_was_lent_once_but_its_own() {
+fn what_was_lent_once_is_said_to_end_with_its_own_end_or_its_lease() {
     let mut world = World::seeded(66);
     let (alice, shop) = world.paired("alice", "shop");
     for path in ["contact/me/city", "contact/me/street", "contact/me/email"] {
@@ -561,9 +561,9 @@ fn no_end_is_told_of_what_was_lent_once_but_its_own() {
         until,
         lease: None,
     };
-    let month = Duration::from_secs(30 * 86_400);
+    let two_months = Duration::from_secs(60 * 86_400);
     world.grant(alice, shop, ["contact/me/city"]);
-    let brief = world.grant_on(alice, shop, ["contact/me/street"], once(Some(month)));
+    let brief = world.grant_on(alice, shop, ["contact/me/street"], once(Some(two_months)));
     world.grant_on(alice, shop, ["contact/me/email"], once(None));
     world.settle();
     world.stop(shop);
@@ -573,10 +573,11 @@ fn no_end_is_told_of_what_was_lent_once_but_its_own() {
         .revoke_fields(alice, shop, &["contact/me/city", "contact/me/street"])
         .lease_until;
     assert!(end.is_some() && told == end, "the later of both");
+
+    let last_seen = world.peer(alice, shop).last_seen.unwrap();
     assert_eq!(
         world.revoke_fields(alice, shop, &[]).lease_until,
-        None,
-        "it may be read for good"
+        Some(last_seen.after(Duration::from_secs(90 * 86_400)))
     );
 }
 
