@@ -693,7 +693,7 @@ mod tests {
 
     #[test]
     fn a_backup_of_a_version_that_no_step_reads_is_refused_as_older() {
-        for version in (1..VERSION).filter(|version| ![4, 5].contains(version)) {
+        for version in (1..VERSION).filter(|version| ![4, 5, 11].contains(version)) {
             let (vault, phrase) = Vault::create(Protection::None, &mut rng());
             let rng = &mut rng();
             let (sealer, out) = BackupSealer::begin(vault.backup_key(), rng);

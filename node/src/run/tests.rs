@@ -115,7 +115,7 @@ async fn a_home_of_an_older_program_is_refused_untouched() {
     let settings = home.dir().join(allod_home::config::FILE);
     let text = fs::read_to_string(&settings).unwrap().replace(
         &format!("format = {FORMAT}"),
-        &format!("format = {}", FORMAT - 1),
+        "format = 7",
     );
     fs::write(&settings, text).unwrap();
     let before = files(&home.dir());

@@ -13,7 +13,8 @@ macro_rules! for_archives {
         for_archives!(
             $scenario: sled_5cbe43c3, redb_5cbe43c3,
             sled_085e5124, redb_085e5124, postgres_085e5124,
-            sled_9288f7e3, redb_9288f7e3, postgres_9288f7e3
+            sled_9288f7e3, redb_9288f7e3, postgres_9288f7e3,
+            sled_57eeefac, redb_57eeefac, postgres_57eeefac
         );
     };
     ($scenario:ident: $($archive:ident),+) => {

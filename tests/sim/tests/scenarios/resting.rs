@@ -13,7 +13,7 @@ use allod_protocol::{
     sharing::terms::{Propose, sets::SetsTask},
     step::command::{DomainState, EventKind, PeerState},
 };
-use allod_sim::{World, network::NodeId};
+use allod_sim::{World, network::NodeId, scenario::GrantOptions};
 
 use super::{address_discovery::proven, gifts::GIFT};
 
@@ -258,7 +258,12 @@ fn the_site_of_a_resting_company_is_checked_again_for_a_request_or_a_rule() {
         let (mut world, alice, shop, grant) = proven(8);
         let wait = |world: &mut World| world.run_ok(alice, NextCheck(None)).unwrap().wait;
         world.revoke(alice, &grant);
-        world.run_for(REST_AFTER + MINUTE);
+        // A rule lends again what has ended by its date.
+        let for_an_hour = GrantOptions {
+            until: Some(HOUR),
+            ..GrantOptions::default()
+        };
+        world.grant_on(alice, shop, [CITY], for_an_hour);
         world.run_for(8 * DAY);
         assert!(wait(&mut world) > 365 * DAY);
         let domain = world.peer(alice, shop).domain.unwrap();

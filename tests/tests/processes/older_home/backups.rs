@@ -7,12 +7,16 @@ use super::{
     archive::{Archive, SIZE, accept_restore, assert_is_taken_back},
 };
 
-for_archives!(her_backup_is_restored: redb_5cbe43c3, redb_085e5124, redb_9288f7e3);
+for_archives!(her_backup_is_restored: redb_5cbe43c3, redb_085e5124, redb_9288f7e3, redb_57eeefac);
 for_archives!(
     the_shops_backup_is_restored:
-    redb_5cbe43c3, redb_085e5124, postgres_085e5124, redb_9288f7e3, postgres_9288f7e3
+    redb_5cbe43c3, redb_085e5124, postgres_085e5124, redb_9288f7e3, postgres_9288f7e3,
+    redb_57eeefac, postgres_57eeefac
 );
-for_archives!(her_backup_is_restored_from_the_relay: sled_5cbe43c3, sled_085e5124, sled_9288f7e3);
+for_archives!(
+    her_backup_is_restored_from_the_relay:
+    sled_5cbe43c3, sled_085e5124, sled_9288f7e3, sled_57eeefac
+);
 
 fn her_backup_is_restored(name: &str) {
     restore_from_file(&Archive::open(name), "alice");

@@ -13,7 +13,10 @@ use crate::agents::{Assistant, CITY, NEW};
 const STREET: &str = "contact/me/street";
 
 for_archives!(all_opens_and_changes_and_revocations_reach_the_shop);
-for_archives!(an_assistant_reads_on_after_her_passphrase: sled_5cbe43c3, sled_085e5124, sled_9288f7e3);
+for_archives!(
+    an_assistant_reads_on_after_her_passphrase:
+    sled_5cbe43c3, sled_085e5124, sled_9288f7e3, sled_57eeefac
+);
 
 fn all_opens_and_changes_and_revocations_reach_the_shop(name: &str) {
     let archive = Archive::open(name);
