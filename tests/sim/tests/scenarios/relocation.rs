@@ -193,6 +193,31 @@ fn a_mistaken_revocation_is_refused_for_its_mistake_so_that_it_cancels_no_move()
 }
 
 #[test]
+fn the_old_devices_recall_does_not_replace_that_of_the_new_one() {
+    let (mut world, ana, shop, grant) = lending(9_406, true);
+    let other_grant = world.grant(ana, shop, [PHONE]);
+    world.run_for(MINUTE);
+    world.stop(shop);
+    world.set_relay_down("one", true);
+    world.revoke(ana, &grant);
+    let copy = world.retire(ana);
+    world.set_relay_down("one", false);
+
+    let new = new_device(&mut world, ana, copy);
+    world.revoke(new, &other_grant);
+    world.run_for(MINUTE);
+    world.stop(new);
+
+    // The old device is made to run again, and its posts name only the first loan.
+    world.cancel_move(ana, Relocate::CancelByForce);
+    world.run_for(MINUTE);
+    world.stop(ana);
+    world.start(shop);
+    world.run_for(MINUTE);
+    assert_eq!(world.refused(shop, ana, PHONE), Code::Revoked);
+}
+
+#[test]
 fn the_copy_carries_an_unsent_revocation_and_the_old_device_is_then_past_changing() {
     for is_through_relay in [false, true] {
         let (mut world, ana, shop, grant) = lending(9_405, is_through_relay);
