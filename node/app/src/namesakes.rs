@@ -2,7 +2,7 @@
 //!
 //! The answer is part of a preview and of an ask, so that the page and the terminal warn alike.
 
-use allod_api::NamesakeJson;
+use allod_api::{DomainJson, DomainState, NamesakeJson};
 use allod_protocol::{
     operations::view::ListGrants,
     step::command::{self, Direction, Page, PeerState, PeerView},
@@ -15,8 +15,15 @@ use crate::server::{Api, Reply};
 const CONTAINED_LETTERS_MIN: usize = 5;
 
 /// Finds the connection whose name a company that is not connected has, or resembles.
-pub async fn find_for_stranger(api: &Api, name: &str) -> Reply<Option<NamesakeJson>> {
-    let peers = api.output(command::Peers {}).await?;
+pub async fn find_for_stranger(
+    api: &Api,
+    name: &str,
+    site: Option<&DomainJson>,
+) -> Reply<Option<NamesakeJson>> {
+    let mut peers = api.output(command::Peers {}).await?;
+    if let Some(site) = site.filter(|site| site.state == DomainState::Proven) {
+        peers.retain(|peer| !is_denied_by(peer, &site.name));
+    }
     Ok(find_among(name, &peers))
 }
 
@@ -42,8 +49,20 @@ pub async fn find_for_asker(api: &Api, asker: &PeerView) -> Reply<Option<Namesak
 
     let mut earlier = api.output(command::Peers {}).await?;
     earlier.retain(|peer| peer.id != asker.id && peer.since <= asker.since);
+    if let Some(site) = &asker.domain
+        && site.state == DomainState::Proven
+    {
+        earlier.retain(|peer| !is_denied_by(peer, &site.domain));
+    }
     // The name that she gave it hides nothing of the one that it chose.
     Ok(find_among(&asker.peer, &earlier).or_else(|| find_among(&asker.announced_name, &earlier)))
+}
+
+/// Whether a peer claims this site, which has never vouched for it. The company for which the site
+/// does vouch is not posing as that peer.
+fn is_denied_by(peer: &PeerView, site: &str) -> bool {
+    let claimed = peer.domain.as_ref();
+    claimed.is_some_and(|claimed| claimed.state == DomainState::Denied && claimed.domain == site)
 }
 
 fn find_among(name: &str, peers: &[PeerView]) -> Option<NamesakeJson> {

@@ -113,10 +113,9 @@ async fn a_second_daemon_is_refused_with_the_process_of_the_first() {
 async fn a_home_of_an_older_program_is_refused_untouched() {
     let home = TestHome::new(None);
     let settings = home.dir().join(allod_home::config::FILE);
-    let text = fs::read_to_string(&settings).unwrap().replace(
-        &format!("format = {FORMAT}"),
-        "format = 7",
-    );
+    let text = fs::read_to_string(&settings)
+        .unwrap()
+        .replace(&format!("format = {FORMAT}"), "format = 7");
     fs::write(&settings, text).unwrap();
     let before = files(&home.dir());
     let failure = refused(home.parts(&script(), None)).await;

@@ -214,11 +214,12 @@ impl EngineState {
             return Ok(false);
         }
 
-        delivery::mark_once_delivered(tx, &relationship)?;
         for mut grant in grants {
             grant.posted_at = grant.posted_at.max(Some(tx.wall()));
             grant.save(tx);
         }
+        // This comes second, since it writes some of the same rows.
+        delivery::mark_once_delivered(tx, &relationship)?;
 
         let mut sync = outgoing::build_sync(tx, &relationship, entries)?;
         if !has_head {

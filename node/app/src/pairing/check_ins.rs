@@ -29,6 +29,7 @@ use allod_protocol::{
     model::{
         address::{group_by_host_and_port, is_loopback},
         path::{ONLY_FOR, Selector},
+        postal,
         refusal::Refusal,
         relay::RelayUrl,
     },
@@ -256,7 +257,7 @@ async fn describe(api: &Api, fetched: Fetched, preview: PreviewView) -> Reply<Pr
         let company = api.output(command::Peer { name: name.into() }).await?;
         namesakes::find_for_asker(api, &company).await?
     } else {
-        namesakes::find_for_stranger(api, &preview.name).await?
+        namesakes::find_for_stranger(api, &preview.name, fetched.domain.as_ref()).await?
     };
     let request = match &preview.ask {
         Some(ask) => Some(AskDetailJson {
@@ -334,7 +335,8 @@ async fn load_values(
             selectors: stored,
             missing: OnMissingField::Skip,
             purpose: preview.ask.as_ref().map(|ask| ask.purpose.clone()),
-            address: None,
+            // An order goes to her home unless she chooses, whatever she has lent this shop before.
+            address: preview.checkout.is_some().then(postal::home),
         };
         values = api.output(read).await?;
     }

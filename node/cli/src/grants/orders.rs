@@ -53,7 +53,9 @@ pub async fn print_revoked_orders(session: &Session, answer: &RevokedJson) -> Cl
     for revoked in answer.revoked.iter().filter(|it| it.is_for_order) {
         // A locked home may refuse to show the grant.
         let shown = session.call(ShowGrant::new(&revoked.grant).brief(true));
-        if let Ok(shown) = shown.await {
+        if let Ok(mut shown) = shown.await {
+            // A confirmation that has come since would contradict the lines above.
+            shown.grant.purge.clone_from(&answer.purge);
             print_order(&shown.grant)?;
         }
     }

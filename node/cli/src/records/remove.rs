@@ -8,7 +8,7 @@ use clap::Args;
 use crate::terminal::{
     CliResult, Consent, PagingArgs, Session,
     formatting::{print_delivery_statuses, safe_list},
-    screen::{eprint_message, print_message},
+    screen::{eprint_message, is_json, print_message},
 };
 
 #[derive(Args)]
@@ -47,8 +47,10 @@ async fn confirm_removing_record(session: &Session, record: &str, consent: Conse
                 .map(|item| safe_list(&item.fields))
                 .unwrap_or_default();
             eprint_message(msg!("remove-preview", record, fields));
-            name_ending_loans(session, record).await?;
         }
+    }
+    if consent.will_prompt() || (consent.yes && !is_json()) {
+        name_ending_loans(session, record).await?;
     }
     consent.confirm(msg!("remove-ask", record)).await
 }

@@ -192,7 +192,12 @@ fn older_customers_are_told_nothing_that_they_cannot_read_and_call_ever_more_rar
     // They join as they are, and then the shop's rows say that they are older. Those who were
     // dismissed call again.
     for count in [IDLE_SESSIONS_MAX, SURPLUS] {
-        customers.extend(crowd(&mut world, shop, count));
+        for customer in crowd(&mut world, shop, count) {
+            // With nothing open, she would hang up by herself.
+            world.set(customer, "contact/me/phone", "0612");
+            world.grant(customer, shop, ["contact/me/phone"]);
+            customers.push(customer);
+        }
         edit(&mut world, shop, |tx| {
             for peer in Relationship::load_all(tx).unwrap() {
                 let mut row = Capabilities::load_or_default(tx, peer.id).unwrap();

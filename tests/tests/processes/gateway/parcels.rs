@@ -63,6 +63,28 @@ impl Checkout {
 }
 
 #[test]
+fn she_orders_to_her_home_after_removing_the_address_that_the_shop_had() {
+    let Some(web) = beside_site() else {
+        return;
+    };
+    let world = World::new(Engine::Sled);
+    let mut shop = Shop::of(world.home("shop", "company"));
+    let checkout = Checkout::of(&world, &web, &shop.node);
+    let key = shop.key("labels --scope read:delivery");
+    checkout.order();
+
+    let ana = &checkout.ana;
+    ana.run("set 'address/b/street=8 cours Cache' address/b/city=Brest address/b/country=FR");
+    ana.run("lend shop contact/me/address --address address/b --purpose delivery --yes");
+    let removal = ana.run_text("data remove address/b --yes");
+    assert!(removal.stderr.contains("no longer gets this address"));
+
+    let post = format!("POST /v1/parcels/{}", checkout.order());
+    let label = shop.ok(&key, &post, json!({ "order": "1043", "to": "DPD" }));
+    assert_eq!(label["fields"]["street"], STREET);
+}
+
+#[test]
 fn a_program_gets_the_label_of_an_order_and_no_other_call_has_its_address() {
     let Some(web) = beside_site() else {
         return;
