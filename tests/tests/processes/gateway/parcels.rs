@@ -68,7 +68,7 @@ fn she_orders_to_her_home_after_removing_the_address_that_the_shop_had() {
         return;
     };
     let world = World::new(Engine::Sled);
-    let mut shop = Shop::of(world.home("shop", "company"));
+    let shop = Shop::of(world.home("shop", "company"));
     let checkout = Checkout::of(&world, &web, &shop.node);
     let key = shop.key("labels --scope read:delivery");
     checkout.order();
