@@ -259,7 +259,7 @@ fn what_is_at_hand_follows_every_change_that_reading_depends_on() {
     // The company hears nothing for longer than the lease: only its own clock goes on.
     pair.cut();
     pair.settle();
-    pair.company.let_pass(Duration::from_secs(8 * 86_400));
+    pair.company.let_pass(Duration::from_secs(31 * 86_400));
     let refused = ask_offline(&mut pair, &field);
     assert!(
         matches!(refused, Err(Refusal::LeaseOver { .. })),

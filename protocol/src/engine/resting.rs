@@ -3,7 +3,7 @@
 //!
 //! A resting relationship is not dialled, and its mailboxes take posts but no calls. She calls now
 //! and then, since the company may have been restored or have no other way to her. Any dial of hers
-//! ends the rest.
+//! ends the rest. The relationship is not closed, since invoices and notices of leaks must arrive.
 
 use std::time::Duration;
 

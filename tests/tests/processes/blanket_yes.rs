@@ -30,8 +30,11 @@ fn a_blanket_yes_names_what_it_left_out_and_she_can_add_it() {
 
     let told = ana.run_text(&format!("request answer {ask} --until 5d --yes"));
     let told = told.expect_success().stdout_text();
-    let command = format!("request answer {ask} --only 'child/*/name' --until 5d");
-    assert!(told.contains(&command), "{told}");
+    let (_, command) = told.trim().split_once("To lend that too: allod ").unwrap();
+    assert!(
+        command.ends_with(" --only 'child/*/name' --until 5d"),
+        "{told}"
+    );
     assert_eq!(
         ana.items("loans")[0]["selectors"],
         json!(["contact/me/name"])

@@ -238,7 +238,7 @@ fn a_shop_with_a_name_is_found_after_it_moved() {
 }
 
 #[test]
-fn a_shops_private_address_is_dialled_only_where_she_scanned_even_by_a_revocation() {
+fn a_shops_private_address_is_dialled_only_where_she_scanned_or_by_a_revocation() {
     let network = Network::new(2);
     let world = World::new(Engine::Sled);
     let mut alice = person(&world, &network, 0);
@@ -291,12 +291,6 @@ fn a_shops_private_address_is_dialled_only_where_she_scanned_even_by_a_revocatio
     joins(&mut alice, 3);
     assert!(!is_connected(&alice));
     alice.run("revoke shop --yes");
-    alice.kill_and_restart();
-    assert!(!is_connected(&alice));
-    assert_eq!(shop.read_lent(CITY, &customer).unwrap(), "Lyon");
-
-    alice.stop();
-    joins(&mut alice, 2);
     shop.wait_for_refusal(CITY, &customer, "revoked");
 }
 

@@ -68,6 +68,11 @@ const RENAMED: &[(&str, &str)] = &[
 
 /// The differences that are right, each after the start of the archives that show it.
 const EXPLAINED: &[(&str, &str)] = &[
+    // A company gives a loan in mode once a lease of 90 days.
+    (
+        "",
+        "loans: items: lease_until: null has become \"2024-03-31T",
+    ),
     // A loan and its uses now name the address that is lent.
     ("085e5124", "has become \"address/office/"),
     // Those programs did not count an accepted invoice.
@@ -98,6 +103,9 @@ const CHANGED_BY_A_RESTORE: &[&str] = &["admin domain", "admin review", "code li
 /// The commits whose counter codes can't come over.
 const WITHOUT_CARDS: &[&str] = &["5cbe43c3", "085e5124"];
 
+/// The commits that named the end of a lease also after a restore.
+const NAME_ANY_LEASE: &[&str] = &["5cbe43c3", "085e5124", "9288f7e3"];
+
 /// Checks a node that runs alone, and has not been asked anything yet.
 pub fn assert_same_as_in_folder(archive: &Archive, node: &Node) {
     let (commit, _) = archive.name.split_once('-').unwrap();
@@ -116,7 +124,21 @@ pub fn assert_same_as_in_folder(archive: &Archive, node: &Node) {
 
 /// The same for a node that was restored from a backup.
 pub fn assert_same_as_in_backup(archive: &Archive, node: &Node, earlier: &Value) {
-    assert_same(archive, node, earlier, CHANGED_BY_A_RESTORE);
+    // A restored node names no end of a lease that the lost one may still renew.
+    let mut earlier = earlier.clone();
+    if archive
+        .name
+        .split_once('-')
+        .is_some_and(|(commit, _)| NAME_ANY_LEASE.contains(&commit))
+        && let Some(loans) = earlier
+            .pointer_mut("/loans/items")
+            .and_then(Value::as_array_mut)
+    {
+        for loan in loans.iter_mut().filter(|loan| loan["direction"] == "given") {
+            loan["lease_until"] = Value::Null;
+        }
+    }
+    assert_same(archive, node, &earlier, CHANGED_BY_A_RESTORE);
 }
 
 fn assert_same(archive: &Archive, node: &Node, earlier: &Value, left_out: &[&str]) {
