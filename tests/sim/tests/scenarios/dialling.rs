@@ -52,8 +52,11 @@ fn lost_and_forgotten(seed: u64) -> (World, NodeId, NodeId) {
 fn a_relationship_that_the_other_side_lost_does_not_cut_the_one_that_followed() {
     let (mut world, alice, shop) = lost_and_forgotten(5_000);
     world.pair(alice, shop);
+    // With nothing open, she would hang up by herself.
     world.set(alice, CITY, "Paris");
-    world.grant(alice, shop, [CITY]);
+    let mut loan = world.grant_command(alice, shop, &[CITY], &Default::default());
+    loan.lending.peer = "shop-2".into();
+    world.run_ok(alice, loan);
     world.settle();
     let before = line(&world, alice, shop);
     let since = world.happened.len();
