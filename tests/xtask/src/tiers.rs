@@ -1,9 +1,9 @@
 //! Sorts every test into a tier, and runs the tiers above `cargo test` with nextest.
 //!
-//! `cargo test` runs the default members of the workspace, and CI all tests of the simulator. Any
-//! other test belongs to the first of these that names it: [`CI`], [`ON_REQUEST`], [`FULL`]. The
-//! last group of `FULL` takes the rest, so that no test can be left out. Only the [`LONG_FORMS`] of
-//! tests that are in a tier are left to `cargo xtask long`.
+//! `cargo test` runs the default members of the workspace, and CI the simulator's tests except its
+//! [`RANDOM_RUNS`]. Any other test belongs to the first of these that names it: [`CI`],
+//! [`ON_REQUEST`], [`FULL`]. The last group of `FULL` takes the rest, so that no test can be left
+//! out. Only the [`LONG_FORMS`] of tests that are in a tier are left to `cargo xtask long`.
 //!
 //! The lists are written as nextest's filtersets: <https://nexte.st/docs/filtersets/>.
 
@@ -36,12 +36,11 @@ const CI: &[&str] = &[
     "test(a_node_killed_at_any_moment_has_whatever_it_acknowledged)",
     "test(after_a_power_cut_a_node_has_whatever_it_acknowledged)",
     "test(/^older_home::(data_folders|other_formats|plain)::/)",
-    "test(every_kept_archive_is_listed) | test(a_phone_and_a_relay_of_085e5124_open)",
-    // One main end-to-end test for each of these: the browser, the phone, routers, mail, and
-    // PostgreSQL as a mirror and as a store.
+    "test(every_kept_archive_is_listed)",
+    // One main end-to-end test for each of these: the browser, routers, mail, and PostgreSQL as a
+    // mirror and as a store. The phone has none, since its app takes too long to build.
     "test(browser::the_main_job_with_a_link_that_the_browser_opens)",
     "test(browser::demo::a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_english)",
-    "test(phone::a_new_customer_lends_in_one_tap)",
     "test(routers::two_homes_behind_the_hardest_routers)",
     "test(mailed_letters::a_letter_goes_once_as_it_was_shown)",
     "test(mirror::a_purge_waits_for_a_locked_row)",
@@ -63,10 +62,12 @@ const LONG_FORMS: &str =
 const MEMORY_SEARCHES: &str =
     "test(c13_no_plaintext_anywhere::) | test(::a_locked_node_has_no_key_in_its_memory)";
 
-/// The simulation runs that CI requires: three for each of the eight kinds of faults.
-const RUNS_IN_CI: u32 = 24;
+/// The simulator's tests that replay whole runs. They take longer than all its scenarios.
+const RANDOM_RUNS: &str = "test(::random_runs::)";
+/// The simulation runs that CI requires: one for each of the eight kinds of faults.
+const RUNS_IN_CI: u32 = 8;
 /// The further runs that `full` requires.
-const RUNS_IN_FULL: u32 = 276;
+const RUNS_IN_FULL: u32 = 292;
 
 /// A part of `cargo xtask full` that can run alone.
 pub struct Group {
@@ -104,7 +105,7 @@ pub static FULL: &[Group] = &[
     },
     Group {
         name: "simulation",
-        about: "The simulator's runs, up to the 300th.",
+        about: "The simulator's runs, up to the 300th, and those that once failed.",
         tests: &[],
         run: |_| simulate_further_runs(),
     },
@@ -224,10 +225,10 @@ pub static FULL: &[Group] = &[
 
 /// Runs the tests that CI adds to `cargo test`.
 pub fn ci() -> Done {
-    run_with_app(&ci_filter(), Build::Quick)?;
+    run_tests(&ci_filter())?;
     shell::run(&mut cargo("test --quiet --workspace --doc"))?;
 
-    shell::run(&mut nextest("run --cargo-profile sim --package allod-sim")?)?;
+    run_simulator_tests(&format!("not {RANDOM_RUNS}"))?;
 
     // So few runs would not repay the build of `cargo simulate`.
     shell::run(&mut cargo(&format!(
@@ -339,6 +340,12 @@ fn run_tests(filter: &str) -> Done {
     check_tests(&mut select("run", filter)?)
 }
 
+fn run_simulator_tests(filter: &str) -> Done {
+    check_tests(
+        nextest("run --cargo-profile sim --package allod-sim")?.args(["--filterset", filter]),
+    )
+}
+
 /// Runs nextest. Unlike [`shell::run`] it does not quote a failed command, whose filterset would
 /// fill a screen.
 fn check_tests(nextest: &mut Command) -> Done {
@@ -378,6 +385,7 @@ fn shipped() -> Done {
 
 /// Performs the simulation runs that follow those of CI.
 fn simulate_further_runs() -> Done {
+    run_simulator_tests(RANDOM_RUNS)?;
     shell::run(&mut cargo(&format!(
         "simulate --from {RUNS_IN_CI} --seeds {RUNS_IN_FULL}"
     )))
