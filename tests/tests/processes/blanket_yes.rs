@@ -73,3 +73,24 @@ fn a_blanket_yes_lends_no_custom_detail_but_typing_one_does() {
         customers.to_string().contains("negative")
     });
 }
+
+#[test]
+fn a_check_in_that_lends_leaves_out_what_is_sensitive_and_says_how_to_add_it() {
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let shop = world.company("shop");
+    ana.run("set contact/me/name=Ana child/zoe/name=Zoe");
+    let code = shop.run("code add --ask contact/me/name --ask child/zoe/name --purpose care");
+    let code = code["code"].as_str().unwrap();
+
+    let told = ana.run_text(&format!("peer accept {code} --lend --yes"));
+    let told = told.expect_success().stdout_text();
+    assert_eq!(
+        ana.items("loans")[0]["selectors"],
+        json!(["contact/me/name"])
+    );
+
+    let (_, command) = told.trim().split_once("To lend that too: allod ").unwrap();
+    let added = ana.run(&format!("{command} --yes"));
+    assert_eq!(added["selectors"], json!(["child/zoe/name"]));
+}

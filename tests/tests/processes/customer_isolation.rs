@@ -1,6 +1,6 @@
 //! Tests with real nodes that importing a shop's files gives no customer another's data.
 
-use allod_harness::{Engine, Node, World};
+use allod_harness::{Engine, Node, World, control};
 
 use super::rights_answers::{Tab, asks, awaits};
 
@@ -234,7 +234,13 @@ fn a_shop_lends_nothing_to_a_name_that_a_customer_chose() {
         let refused = shop.expect_refusal(&line);
         assert!(refused.message.contains("10042"), "{}", refused.message);
     }
+    let give = |name: &str| {
+        let body = r#"{"record": "order/1", "fields": {"item": "teapot"}}"#;
+        control::request(&shop, "POST", &format!("/v1/peers/{name}/records"), body).status
+    };
+    assert_ne!(give("Ana"), 200);
     assert!(shop.items("loans").is_empty());
+    assert_eq!(give("10042"), 200);
 
     shop.run(&lend("10042"));
     shop.run("peer rename Ana Ana");

@@ -408,3 +408,32 @@ fn a_domain_is_proven_only_while_its_own_file_names_the_key() {
     web.kill();
     assert_eq!(check(), "stale");
 }
+
+#[test]
+fn a_verified_shop_is_not_taken_for_a_copy_of_an_impostor_that_came_first() {
+    let world = World::new(Engine::Sled);
+    let web = web(&world);
+    let ana = home(&world, &web, "ana", "person")
+        .only_dialling()
+        .started();
+    let [(shop, published), (impostor, _)] =
+        [("Mill", 4001), ("MiII", 4002)].map(|(name, port)| {
+            let mut company = home(&world, &web, name, "company");
+            company.listen = vec![format!("/ip4/203.0.113.7/tcp/{port}")];
+            company.start();
+            let own = company.run("admin domain prove shop.example");
+            (company, own)
+        });
+    let file = world.directory().join("www/.well-known/allod.json");
+    fs::write(file, published["file"].as_str().unwrap()).unwrap();
+    pair(&impostor, &ana);
+    until("the site denies the impostor", 60, || {
+        ana.run("peer show MiII")["domain"]["state"] == "denied"
+    });
+
+    ana.run("set contact/me/city=Lyon");
+    let code = shop.run("code add --ask contact/me/city --purpose delivery");
+    let code = code["code"].as_str().unwrap();
+    ana.run(&format!("peer accept {code} --lend --yes"));
+    assert_eq!(ana.items("loans")[0]["peer"], "Mill");
+}
