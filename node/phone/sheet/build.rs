@@ -3,6 +3,8 @@
 
 use std::{collections::BTreeMap, env, error::Error, fmt::Write, fs, path::Path};
 
+use toml::de::DeTable;
+
 const CATALOGUES: &str = "../../messages/catalogues";
 const CONTACT_SCHEMA: &str = "../../../protocol/schemas/contact.v1.toml";
 
@@ -51,13 +53,12 @@ fn main() -> Outcome<()> {
     }
 
     code += "];\nconst LABELS: &[Text] = &[\n";
-    let schema: toml::Table = fs::read_to_string(CONTACT_SCHEMA)?.parse()?;
-    let fields = schema["fields"]
-        .as_array()
-        .ok_or("The schema has no fields.")?;
-    for field in fields {
-        let [name, kind, english, french] =
-            ["name", "type", "en", "fr"].map(|key| field[key].as_str().unwrap_or_default());
+    let text = fs::read_to_string(CONTACT_SCHEMA)?;
+    let schema = DeTable::parse(&text).map_err(|error| error.to_string())?;
+    let fields = schema.get_ref()["fields"].get_ref().as_array();
+    for field in fields.ok_or("The schema has no fields.")?.iter() {
+        let [name, kind, english, french] = ["name", "type", "en", "fr"]
+            .map(|key| field.get_ref()[key].get_ref().as_str().unwrap_or_default());
         if kind == "text" {
             writeln!(code, "({name:?}, {english:?}, {french:?}),")?;
         }

@@ -1,4 +1,5 @@
-//! Checks that testing one crate gives each library the features that it has in the program.
+//! Checks that testing one crate, or all at once, gives each library the features that it has in the
+//! program.
 //!
 //! Otherwise cargo compiles that library a second time, with all that depends on it. The crates in
 //! `tests/features` ask for the features that a single crate would not get.
@@ -22,6 +23,12 @@ pub fn check() -> Done {
                 ));
             }
         }
+    }
+
+    // The workspace has all the program's libraries, so one that it lacks has other features there.
+    let workspace = builds("--edges normal,build,dev --workspace")?;
+    for build in program.difference(&workspace) {
+        found.push(format!("the workspace: {}\n", build.package));
     }
 
     if found.is_empty() {
