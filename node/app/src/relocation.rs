@@ -74,6 +74,11 @@ pub trait Device: Sync {
         Ok(CarriedSettings::default())
     }
 
+    /// The system's SOCKS proxy, if it is the only path to this relay. A phone has none.
+    fn system_proxy(&self, _: &RelayUrl) -> Option<Proxy> {
+        None
+    }
+
     /// Ends the engine with all its connections, and opens it again.
     fn restart<'a>(&self, api: &'a Api) -> BoxFuture<'a, Reply<()>>;
 
@@ -148,7 +153,8 @@ async fn show_relocation(api: Api, _: ShowRelocation) -> Reply<RelocationJson> {
         Way::Relay(code) => {
             answer.relay = Some(code.relay().to_string());
             if departure.stage == Stage::Offered {
-                let proxy = proxy_of(&api, code.relay()).await?;
+                let own_proxy = proxy_of(&api, code.relay()).await?;
+                let proxy = own_proxy.or_else(|| device(&api).system_proxy(code.relay()));
                 answer.proxy = proxy.as_ref().map(|proxy| proxy.address().to_owned());
                 answer.code = Some(code.through(proxy).to_text().to_string());
             }

@@ -253,6 +253,13 @@ pub fn uses_socks() -> bool {
     GIVEN.borrow().socks().is_some()
 }
 
+/// The URL, with its login, of the SOCKS proxy that is the only path to this host.
+#[must_use]
+pub fn socks_for(host: &str) -> Option<String> {
+    let host = host.trim_matches(['[', ']']);
+    GIVEN.borrow().socks_for(host).map(str::to_owned)
+}
+
 /// The URL of the SOCKS proxy, with its login.
 pub(crate) fn socks_url() -> Option<String> {
     Some(GIVEN.borrow().socks()?.proxy.clone())

@@ -42,15 +42,17 @@ use crate::{
     passphrase, restore, vault_file,
 };
 
+/// The file in the home that names the SOCKS proxy.
+pub const PROXY_FILE: &str = "proxy";
+
 /// What a node keeps in its home beside the files of a new one. The owner's own files stay.
-const FILES_OF_A_RUNNING_NODE: [&str; 12] = [
+const FILES_OF_A_RUNNING_NODE: [&str; 11] = [
     disk_reserve::FILE,
     disk_reserve::SPARE_FOLDER,
     crate::revocation_mark::FILE,
     "outside.toml",
     "page.toml",
     "ports.toml",
-    "proxy",
     "public-companies-cnil.json",
     "public-companies.json",
     "staff.json",
@@ -125,6 +127,9 @@ impl Destination {
             if let Some(mark) = &copy.settings.backup_mark {
                 replace_file(&dir.join(backup::MARK_FILE), mark).with_path(dir)?;
             }
+            if let Some(proxy) = &copy.settings.socks_proxy {
+                replace_file(&dir.join(PROXY_FILE), proxy.as_bytes()).with_path(dir)?;
+            }
             if let Some(arrival) = arrival {
                 replace_file(&dir.join(ARRIVING), arrival).with_path(dir)?;
             }
@@ -166,14 +171,19 @@ impl NewHome for Destination {
     }
 }
 
-/// Reads what the copy of this home carries beside its rows.
+/// Reads what the copy of this home carries beside its rows. The `socks_proxy` is the one in use,
+/// since saving it may have failed.
 ///
 /// # Errors
 /// If one of the home's files can't be read.
-pub fn carried_settings(dir: &Path) -> Result<CarriedSettings, Failure> {
+pub fn carried_settings(
+    dir: &Path,
+    socks_proxy: Option<String>,
+) -> Result<CarriedSettings, Failure> {
     Ok(CarriedSettings {
         store_engine: Some(Settings::load(dir)?.store.engine.as_str().to_owned()),
         backup_mark: read_if_found(dir, backup::MARK_FILE)?.map(|mark| mark.to_vec()),
+        socks_proxy,
     })
 }
 

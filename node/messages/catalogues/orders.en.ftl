@@ -47,6 +47,7 @@ order-removed = Its Allod has removed your address for { $count ->
     [one] order
    *[other] orders
  } { $orders }.
+order-take-back-title = Take back { $things } from { $peer } for order { $order }?
 order-goes-on = { $peer } still has your details for order { $order }.
 order-site-still-keeps = The website keeps your town and what you typed there.
 order-question = Did you place order { $number } at { $peer }?

@@ -47,6 +47,7 @@ order-removed = Son Allod dit avoir supprimé votre adresse pour { $count ->
     [one] la commande
    *[other] les commandes
  } { $orders }.
+order-take-back-title = Reprendre { $things } à { $peer } pour la commande { $order } ?
 order-goes-on = { $peer } garde vos informations pour la commande { $order }.
 order-site-still-keeps = Le site garde votre ville et ce que vous y avez saisi.
 order-question = Avez-vous passé la commande { $number } chez { $peer } ?

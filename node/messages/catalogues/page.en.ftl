@@ -519,6 +519,7 @@ page-ask-lend = Lend
 page-ask-later = Decide later
 page-ask-nothing-ticked = Nothing was lent. Tick what you want to lend.
 page-ask-blank = Fill in { $things }, or untick it. Nothing has been lent yet.
+page-ask-changed = Your details have changed since you opened this page. Check them before you lend.
 page-ask-check-date = Check the date before you lend it.
 page-lent-done = You’ve lent { $things } to { $peer } { $until }.
 page-no-why = Say no with a reason

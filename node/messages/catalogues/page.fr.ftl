@@ -516,6 +516,7 @@ page-ask-lend = Prêter
 page-ask-later = Décider plus tard
 page-ask-nothing-ticked = Rien n’a été prêté. Cochez ce que vous voulez prêter.
 page-ask-blank = Saisissez { $things } ou décochez la case. Rien n’a encore été prêté.
+page-ask-changed = Vos informations ont changé depuis l’ouverture de cette page. Vérifiez-les avant de les prêter.
 page-ask-check-date = Vérifiez la date avant de la prêter.
 page-lent-done = Vous avez prêté { $things } à { $peer } { $until }.
 page-no-why = Refuser en donnant un motif

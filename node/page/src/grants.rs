@@ -157,6 +157,11 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
     }
     let title = if has_unlisted {
         msg!("page-take-back-all-title", peer)
+    } else if let [loan] = ending[..]
+        && let Some(order) = loan.order_name()
+    {
+        let things = list_own_details(&sources);
+        msg!("order-take-back-title", things, peer, order)
     } else {
         msg!(
             "page-take-back-title",

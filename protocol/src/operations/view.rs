@@ -290,7 +290,8 @@ pub fn undelivered_ends(
             } else {
                 since
             };
-            let Some(until) = grant.readable_until(Some((renewed_at, Timestamp::NEVER))) else {
+            let head = Some((renewed_at, Timestamp::NEVER));
+            let Some(until) = grant.renewed_until(end.at).readable_until(head) else {
                 break;
             };
 

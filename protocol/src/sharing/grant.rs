@@ -698,9 +698,20 @@ impl Grant {
         if let Some(times) = revocation_times
             && let Some(at) = times.into_iter().max()
         {
+            narrowed = narrowed.renewed_until(at);
             narrowed.ended = Some(Ended::Revoked { at });
         }
         (!narrowed.selectors.is_empty()).then_some(narrowed)
+    }
+
+    /// The grant as it stands for a selector that ended at `end`. A later post renews only the other
+    /// selectors, since it carries that end.
+    #[must_use]
+    pub(crate) fn renewed_until(&self, end: Timestamp) -> Self {
+        Self {
+            posted_at: self.posted_at.min(Some(end)),
+            ..self.clone()
+        }
     }
 
     /// Until when an honest holder may read its copy without hearing from the lender;

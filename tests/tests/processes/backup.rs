@@ -1077,3 +1077,34 @@ fn a_mount_point_that_was_chosen_bare_counts_as_absent_once_its_disk_has_had_a_b
     ana.start();
     assert_eq!(ana.run("backup list")["problem"], "missing");
 }
+
+#[test]
+fn a_change_after_resuming_is_said_to_wait_for_the_company() {
+    let world = World::new(Engine::Sled);
+    let mut ana = world.person("ana");
+    let mut shop = world.company("shop");
+    pair(&shop, &ana);
+    ana.run("set contact/me/city=Paris");
+    ana.run("lend shop contact/me/city --purpose delivery --yes");
+    let file = world.directory().join("ana.backup");
+    ana.run(&format!("backup create {}", file.display()));
+    ana.stop();
+    shop.stop();
+
+    let mut back = world.uninitialised_node("back");
+    let outcome = restored(&back, &file, &ana.phrase, Engine::Sled);
+    outcome.json().unwrap();
+    back.start();
+    let set = |city: &str| {
+        back.run_text(&format!("set contact/me/city={city}"))
+            .stdout_text()
+    };
+    assert!(set("Lyon").contains("won’t get this"));
+
+    back.run("peer resume shop --yes");
+    let said = set("Nice");
+    assert!(
+        said.contains("once it has confirmed your restore"),
+        "{said}"
+    );
+}

@@ -1,4 +1,4 @@
-//! Tests that `--yes` lends nothing optional or sensitive, and that the rest can be added.
+//! Tests that a yes lends nothing optional, sensitive or unseen, and that the rest can be added.
 
 use allod_harness::{Engine, Node, World, pair, until};
 use serde_json::json;
@@ -93,4 +93,40 @@ fn a_check_in_that_lends_leaves_out_what_is_sensitive_and_says_how_to_add_it() {
     let (_, command) = told.trim().split_once("To lend that too: allod ").unwrap();
     let added = ana.run(&format!("{command} --yes"));
     assert_eq!(added["selectors"], json!(["child/zoe/name"]));
+}
+
+#[test]
+fn a_form_lends_nothing_that_has_changed_since_it_was_shown() {
+    let world = World::new(Engine::Sled);
+    let (ana, _shop, ask) = asked(&world, "contact/me/phone 'child/*/name'");
+    let tab = Tab::of(&ana);
+    let path = format!("/asks/{ask}");
+    let shown = || {
+        let form = tab.get(&path);
+        let fields = form.split("name=\"shown\" value=\"").skip(1);
+        String::from_iter(fields.map(|rest| {
+            let value = rest.split('"').next().unwrap();
+            format!("&shown={}", value.replace(' ', "+"))
+        }))
+    };
+
+    for (change, detail) in [
+        ("contact/me/phone=0700", "contact/me/phone"),
+        ("child/mia/name=Mia", "child/*/name"),
+    ] {
+        let before = shown();
+        ana.run(&format!("set {change}"));
+        let again = tab.post(&path, &format!("lend={detail}{before}"));
+        assert!(again.contains("have changed since you opened"), "{again}");
+        assert!(ana.items("loans").is_empty());
+    }
+
+    // A change to a detail that she leaves out does not matter.
+    let before = shown();
+    ana.run("set child/mia/name=Maya");
+    tab.post(&path, &format!("lend=contact/me/phone{before}"));
+    assert_eq!(
+        ana.items("loans")[0]["selectors"],
+        json!(["contact/me/phone"])
+    );
 }

@@ -659,6 +659,23 @@ fn the_new_device_contacts_the_relay_only_through_its_proxy() {
 }
 
 #[test]
+fn a_move_keeps_the_systems_socks_proxy() {
+    const PROXY: &str = "socks5h://127.0.0.1:9";
+
+    let world = World::new(Engine::Sled);
+    let relay = Relay::start(&world);
+    let mut ana = world.home("ana", "person");
+    ana.environment.push(("ALL_PROXY".into(), PROXY.into()));
+    ana.start();
+
+    let new = world.uninitialised_node("new");
+    let out = format!("device move out --relay {} --yes", relay.url);
+    move_in(&new, &code_of(&ana.run(&out))).unwrap();
+    let said = new.started().run_text("doctor").stdout_text();
+    assert!(said.contains("127.0.0.1:9"), "{said}");
+}
+
+#[test]
 fn a_move_keeps_the_stores_engine_and_the_daily_backups() {
     let world = World::new(Engine::Redb);
     let relay = Relay::start(&world);

@@ -40,6 +40,8 @@ pub struct CarriedSettings {
     pub store_engine: Option<String>,
     /// The content of the file by which the home owns its folder for daily backups.
     pub backup_mark: Option<Vec<u8>>,
+    /// The content of the file that names the SOCKS proxy, around which nothing may go.
+    pub socks_proxy: Option<String>,
 }
 
 impl Coded for CarriedSettings {}
@@ -255,6 +257,7 @@ mod tests {
         CarriedSettings {
             store_engine: Some("redb".to_owned()),
             backup_mark: Some(vec![1, 2, 3, 4]),
+            socks_proxy: Some("socks5://127.0.0.1:9050\n\n".to_owned()),
         }
     }
 

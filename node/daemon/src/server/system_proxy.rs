@@ -12,11 +12,13 @@ use std::{
 
 use allod_api::SYSTEM_PROXY_HEADER;
 use allod_app::server::PassphraseVerified;
+pub use allod_connect::system_proxy::{socks_for, socks_to_save};
 use allod_connect::{
     network,
     system_proxy::{self, Variables, adopt},
 };
 use allod_core::computer::blocking;
+use allod_home::relocation::PROXY_FILE;
 use allod_network::NetworkCommand;
 use allod_platform::{home, locked};
 use axum::{
@@ -28,16 +30,13 @@ use axum::{
 
 use crate::Node;
 
-/// The file in the home that names the SOCKS proxy.
-const FILE: &str = "proxy";
-
 /// Makes this process use the SOCKS proxy that is saved in a home, unless its own variables name
 /// another one or `none`. Call it before the first connection.
 pub fn recall(dir: &Path) {
-    match fs::read_to_string(dir.join(FILE)) {
+    match fs::read_to_string(dir.join(PROXY_FILE)) {
         Ok(saved) => system_proxy::recall(&saved),
         // A file that can't be read may name one.
-        Err(_) if dir.join(FILE).is_file() => system_proxy::recall(""),
+        Err(_) if dir.join(PROXY_FILE).is_file() => system_proxy::recall(""),
         Err(_) => {}
     }
 }
@@ -50,8 +49,8 @@ pub fn save(dir: &Path) -> io::Result<()> {
     static SAVING: Mutex<()> = Mutex::new(());
     let _guard = locked(&SAVING);
 
-    let file = dir.join(FILE);
-    match system_proxy::socks_to_save() {
+    let file = dir.join(PROXY_FILE);
+    match socks_to_save() {
         Some(text) if fs::read_to_string(&file).is_ok_and(|saved| saved == text) => Ok(()),
         Some(text) => home::replace_file(&file, text.as_bytes()),
         None if file.is_file() => home::remove(&file).and_then(|()| home::sync_directory(dir)),

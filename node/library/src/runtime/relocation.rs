@@ -12,8 +12,9 @@ use allod_app::{
 };
 use allod_core::{failure::NodeRefusal, relocation::copy::CarriedSettings, system::BoxFuture};
 use allod_crypto::ProtectionKind;
-use allod_daemon::HasNode;
+use allod_daemon::{HasNode, server::system_proxy};
 use allod_home::backup::backup_file_failure;
+use allod_protocol::model::relay::{Proxy, RelayUrl};
 use axum::{
     body::Body,
     http::header::{CONTENT_LENGTH, CONTENT_TYPE},
@@ -51,7 +52,11 @@ impl Device for Computer {
     }
 
     fn carried_settings(&self, api: &Api) -> Reply<CarriedSettings> {
-        allod_home::relocation::carried_settings(api.home())
+        allod_home::relocation::carried_settings(api.home(), system_proxy::socks_to_save())
+    }
+
+    fn system_proxy(&self, relay: &RelayUrl) -> Option<Proxy> {
+        system_proxy::socks_for(relay.host()).map(|url| Proxy::new(&url))
     }
 
     fn restart<'a>(&self, api: &'a Api) -> BoxFuture<'a, Reply<()>> {

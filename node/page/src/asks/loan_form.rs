@@ -16,11 +16,14 @@ use allod_messages::{
 };
 use allod_protocol::{
     model::{limits::PREVIEW_MAX_VALUES, path::Selector, postal::ADDRESS_KIND, time::Timestamp},
-    step::command::Mode,
+    step::command::{AskState, Mode},
 };
 use maud::{Html, html};
 
-use super::older_loans::OlderLoans;
+use super::{
+    older_loans::OlderLoans,
+    shown::{self, Shown},
+};
 use crate::{
     framework::{
         Choice, Field, FormData, PageContext, PageError, Section, Topic,
@@ -149,6 +152,12 @@ impl<'f> LoanForm<'f> {
             Err(mistake) => return Ok(Err(failure_text(mistake))),
         };
 
+        // The engine says why a request that is over can't be answered.
+        let is_open = self.detail.ask.state == AskState::Open;
+        if is_open && chosen.iter().any(|detail| self.has_changed(detail, sent)) {
+            return Ok(Err(shown::changed_message()));
+        }
+
         let mut address = None;
         let mut selectors = Vec::new();
         let mut typed = Vec::new();
@@ -258,6 +267,33 @@ impl<'f> LoanForm<'f> {
         Ok(chosen)
     }
 
+    /// What the form shows of one selector. For a line of her address, that is all her addresses.
+    fn shown(&self, selector: &str, detail: &[String]) -> Shown {
+        if is_own_address(detail) {
+            return Shown::new(ADDRESS_KIND, self.address.contents());
+        }
+
+        let values = self.detail.values.iter();
+        let lent = values.filter(|value| is_value_of(selector, value));
+        let contents = lent.map(|lent| (&lent.path, lent.value.to_string()));
+        Shown::new(selector, Vec::from_iter(contents))
+    }
+
+    /// Whether this detail would lend something else than the form that was `sent` showed.
+    fn has_changed(&self, detail: &[String], sent: &FormData) -> bool {
+        let mut selectors = detail.iter();
+        selectors.any(|selector| self.shown(selector, detail).differs_from(sent))
+    }
+
+    /// Renders the hidden fields that record what the form shows.
+    fn render_shown(&self) -> Html {
+        html! {
+            @for (group, _) in &self.groups {
+                @for selector in &group.selectors { (self.shown(selector, &group.selectors).render()) }
+            }
+        }
+    }
+
     /// Whether this is a single field without a value, which the person can type.
     fn is_missing(&self, selector: &str) -> bool {
         let mut values = self.detail.values.iter();
@@ -317,6 +353,7 @@ impl<'f> LoanForm<'f> {
             .collect();
 
         Ok(html! {
+            (self.render_shown())
             fieldset.asked.fields[has_fields].card[!has_fields] {
                 legend.unseen { (say("page-ask-details")) }
                 @for index in 0..self.groups.len() { (self.render_detail(index, sent)) }

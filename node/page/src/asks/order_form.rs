@@ -6,10 +6,14 @@ mod destination;
 
 use allod_api::{AskDetailJson, RecipientJson, TermsState};
 use allod_messages::fields::{ME, is_home_line};
+use allod_protocol::step::command::AskState;
 use maud::{Html, html};
 
 use self::destination::{Destination, NAME};
-use super::loan_form::{LoanForm, purpose_fact, render_namesake};
+use super::{
+    loan_form::{LoanForm, purpose_fact, render_namesake},
+    shown::{self, Shown},
+};
 use crate::{
     framework::{FormData, PageContext, PageError, Topic, parts::*, timestamp_of},
     recipients, rules, terms,
@@ -73,12 +77,17 @@ impl<'f> OrderForm<'f> {
         };
         Ok(html! {
             (no_default_button())
+            (self.shown().render())
             (destination)
             @if !self.extras.ask.selectors.is_empty() { (extras.render_details(sent).await?) }
             (self.render_consequences(peer, town))
             (rules::flags(&self.request.flags))
             (render_namesake(self.request.namesake.as_ref()))
         })
+    }
+
+    fn shown(&self) -> Shown {
+        Shown::new("destination", self.destination.contents())
     }
 
     /// Renders who gets the address, what the website keeps, and the terms.
@@ -137,6 +146,10 @@ impl<'f> OrderForm<'f> {
         person: &str,
         here: &str,
     ) -> Result<Result<OrderLoan, Html>, PageError> {
+        if self.request.ask.state == AskState::Open && self.shown().differs_from(sent) {
+            return Ok(Err(shown::changed_message()));
+        }
+
         let address = match self.destination.save(self.context, sent, here).await? {
             Ok(record) => record,
             Err(mistake) => return Ok(Err(mistake)),

@@ -3,6 +3,8 @@
 //! The form holds the fields and labels of every country. The style sheet shows those of the chosen
 //! one, so it needs no script.
 
+use std::hash::Hash;
+
 use allod_api::{AddressesJson, GrantJson, ListAddresses, SavedAddressJson, SetAddress};
 use allod_messages::{
     fields::ME,
@@ -373,6 +375,13 @@ impl AddressChoice {
             (Choice::radio("address", "address_typed", TYPED).checked(chosen == TYPED).label("address-type"))
             div.if-ticked { (form) }
         }
+    }
+
+    /// All that the choice shows: the record that it proposes, and the lines of each address.
+    pub fn contents(&self) -> impl Hash {
+        let saved = self.saved.items.iter();
+        let addresses = Vec::from_iter(saved.map(|saved| (&saved.record, &saved.lines)));
+        (self.record(), addresses)
     }
 
     /// Stores the address that she typed, if she did, and returns the record that the loan is to

@@ -9,7 +9,7 @@ use crate::{
         path::{FieldName, Path, RecordPath, Selector},
         postal::{self, Line},
     },
-    operations::import,
+    operations::{import, restore::early_resume},
     peer::{
         case::Case,
         relationship::{Freeze, Relationship},
@@ -234,7 +234,10 @@ impl EngineState {
                 }
             }
 
-            let because = self.value_hindrance(&relationship);
+            let mut because = self.value_hindrance(&relationship);
+            if because == DeliveryObstacle::Suspended && early_resume::has(tx, relationship.id)? {
+                because = DeliveryObstacle::PausedThere;
+            }
             self.schedule_post(tx, &relationship);
             let posting = Self::initial_post_stage(&relationship, because);
             let delivery = PendingDelivery {

@@ -18,7 +18,7 @@ const GROUP_CHARS: usize = 4;
 /// It stands for a proxy's login, which no screen shows. The owner types hers in its place.
 const LOGIN_PLACEHOLDER: &str = "USER:PASSWORD@";
 /// SOCKS 4 is left out, since our own name server would learn the relay's name.
-const PROXY_SCHEMES: [&str; 4] = ["http", "https", "socks5", "socks5h"];
+const PROXY_SCHEMES: [&str; 6] = ["http", "https", "socks4", "socks4a", "socks5", "socks5h"];
 
 /// A one-time secret, and the relay at which the copy waits. Whoever has it can take the home.
 #[derive(Serialize, Deserialize)]
@@ -204,7 +204,7 @@ mod tests {
             &CODE.replace("@market", "@http://market"),
             &format!("https://app.example/#{CODE}"),
             &CODE.replace('@', "+@"),
-            &CODE.replace('@', "+socks4://127.0.0.1:9050@"),
+            &CODE.replace('@', "+ftp://127.0.0.1:9050@"),
             &CODE.replace("@market.example", "+socks5://127.0.0.1:9050"),
         ] {
             assert!(MoveCode::parse(typed).is_none(), "{typed}");

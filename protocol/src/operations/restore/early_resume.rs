@@ -74,6 +74,11 @@ impl Task for ListEarlyResumes {
     }
 }
 
+/// Whether she has decided to resume her grants to this peer.
+pub(crate) fn has(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
+    Ok(EarlyResumes::load(tx)?.0.contains(&peer))
+}
+
 /// Removes the decision for a peer that has now been heard, and returns whether there was one.
 pub(super) fn take(tx: &mut Tx<'_>, peer: RelationshipId) -> StoreResult<bool> {
     let mut peers = EarlyResumes::load(tx)?;

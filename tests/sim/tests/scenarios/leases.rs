@@ -195,3 +195,21 @@ fn a_request_proposes_a_lease_and_she_may_choose_another() {
         assert_eq!(refused, Err(Refusal::BadProposedLease { days: 90 }));
     }
 }
+
+#[test]
+fn the_date_for_a_detail_that_was_taken_back_stays_while_the_rest_of_its_loan_is_renewed() {
+    let (mut world, alice, shop) = at_relay(113_020);
+    world.set(alice, "contact/me/phone", "0612");
+    world.grant(alice, shop, [CITY, "contact/me/phone"]);
+    world.settle();
+    world.stop(shop);
+    world.run_for(MINUTE);
+    world.revoke_fields(alice, shop, &[CITY]);
+    let latest = world.wall_clock(alice).after(LEASE_MAX);
+
+    pass(&mut world, [alice, shop], 60 * DAY);
+    world.start(alice);
+    world.run_for(10 * MINUTE);
+    let undelivered = world.peer(alice, shop).undelivered_revocations.unwrap();
+    assert!(undelivered.readable_until <= latest);
+}

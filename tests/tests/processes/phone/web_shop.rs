@@ -371,7 +371,7 @@ fn she_orders_moves_and_takes_back_and_the_website_never_has_her_name_or_street(
     jump(&phone, &format!("/take-back?from={SHOP}"));
     phone.wait_for_text("main", "It doesn’t cancel your order.");
     phone.follow(BUTTON);
-    phone.wait_for_text("main", "Its Allod has removed your address.");
+    phone.wait_for_text("main", "Its Allod has removed your address for order");
     for order in [&first, &second, &typed, &gift] {
         assert!(shop.try_label(order).is_err(), "{order:?}");
     }

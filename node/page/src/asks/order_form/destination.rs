@@ -3,6 +3,8 @@
 //! An order never changes a name or a home that she has saved. Any other address is a record of its
 //! own, with its recipient.
 
+use std::hash::Hash;
+
 use allod_api::{FieldJson, ListAddresses, SetAddress, Text};
 use allod_messages::fields::ME;
 use allod_text::address::Address;
@@ -68,6 +70,13 @@ impl Destination {
             home,
             others,
         })
+    }
+
+    /// All that the choice shows: her name, her home, and each other address with its recipient.
+    pub fn contents(&self) -> impl Hash {
+        let others = self.others.iter();
+        let others = others.map(|saved| (&saved.record, &saved.recipient, saved.address.to_map()));
+        (&self.name, self.home.to_map(), Vec::from_iter(others))
     }
 
     fn has_home(&self) -> bool {
