@@ -4,7 +4,7 @@
 pub mod loan_form;
 pub mod older_loans;
 pub mod order_form;
-mod shown;
+pub mod shown;
 
 use allod_api::{AnswerAsk, AskDetailJson, AskJson, DeclineAsk, PeerJson, ShowAsk, ShowGrant};
 use allod_messages::{

@@ -17,8 +17,10 @@ use maud::{Html, html};
 
 use crate::{
     asks::{
-        chosen_end, detail_name, end_fact, follow_choice, older_loans::OlderLoans, other_day_field,
-        purpose_fact, render_asker,
+        chosen_end, detail_name, end_fact, follow_choice,
+        older_loans::OlderLoans,
+        other_day_field, purpose_fact, render_asker,
+        shown::{self, Shown},
     },
     domain::checked,
     framework::{
@@ -171,8 +173,28 @@ async fn load_older_loans(
     OlderLoans::load(context, request).await
 }
 
+fn shown(group: &FieldGroup) -> Shown {
+    Shown::new(&group.selectors.join(" "), &group.value)
+}
+
+/// Whether a ticked detail would lend something else than the form that was `sent` showed.
+async fn has_changed(
+    context: &PageContext,
+    peer: &PeerJson,
+    sent: &FormData,
+) -> Result<bool, PageError> {
+    let address = sent.value_or("shown_address", ME);
+    let (lendable, _) =
+        load_lendable_and_lent(context, peer, sent.value("purpose"), address).await?;
+    let ticked = sent.values("lend");
+    Ok(lendable.iter().any(|group| {
+        ticked.contains(&group.selectors.join(" ").as_str()) && shown(group).differs_from(sent)
+    }))
+}
+
 fn render_details(groups: &[FieldGroup], ticked: &[&str]) -> Html {
     html! {
+        @for group in groups { (shown(group).render()) }
         fieldset.card.asked {
             legend.unseen { (say("page-ask-details")) }
             @for (index, group) in groups.iter().enumerate() {
@@ -218,6 +240,8 @@ async fn lend(mut context: PageContext, id: String, sent: FormData) -> PageResul
         failure_text("page-ask-no-day")
     } else if let Some(message) = older.find_unseen(&sent) {
         message
+    } else if has_changed(&context, &peer, &sent).await? {
+        shown::changed_message()
     } else {
         let loan = Lend::new(&peer.id, selectors, sent.value("purpose"))
             .address(sent.non_empty("shown_address"))
