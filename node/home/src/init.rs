@@ -38,13 +38,15 @@ pub(crate) const ARRIVING: &str = "arriving";
 pub(crate) const MOVE_KEY: &str = "move-key";
 /// The note that is left of a home that has moved away.
 pub(crate) const MOVED: &str = "moved";
+/// The file that names the SOCKS proxy, which a move brings.
+pub const PROXY_FILE: &str = "proxy";
 /// The other files of a new home.
 const FILES: [&str; 5] = [
     vault_file::FILE,
     config::FILE,
     ARRIVING,
     crate::backup::MARK_FILE,
-    crate::relocation::PROXY_FILE,
+    PROXY_FILE,
 ];
 const DIRECTORIES: [&str; 2] = [STORE, LOG];
 /// The lock file, which is held while the home is made.

@@ -38,12 +38,9 @@ use crate::{
     clock::{self, Clock},
     config::Settings,
     disk_reserve,
-    init::{self, ARRIVING, MOVE_KEY, MOVED, Unfinished},
+    init::{self, ARRIVING, MOVE_KEY, MOVED, PROXY_FILE, Unfinished},
     passphrase, restore, vault_file,
 };
-
-/// The file in the home that names the SOCKS proxy.
-pub const PROXY_FILE: &str = "proxy";
 
 /// What a node keeps in its home beside the files of a new one. The owner's own files stay.
 const FILES_OF_A_RUNNING_NODE: [&str; 11] = [

@@ -18,7 +18,7 @@ use allod_connect::{
     system_proxy::{self, Variables, adopt},
 };
 use allod_core::computer::blocking;
-use allod_home::relocation::PROXY_FILE;
+use allod_home::init::PROXY_FILE;
 use allod_network::NetworkCommand;
 use allod_platform::{home, locked};
 use axum::{
