@@ -27,8 +27,12 @@ pub fn kill_while_lending(kills: u64) {
             let script = format!(
                 "for (const field of document.querySelectorAll('[name=\"{field}\"]')) field.value = 'x'"
             );
+            // A kill may leave the value stored and not lent. It is sensitive, so she has to tick it.
+            let tick = format!(
+                "for (const box of document.querySelectorAll('[name=lend][value=\"{field}\"]')) box.checked = true"
+            );
             phone.run_script(&format!(
-                "{script}; setTimeout(() => document.querySelector('#lend')?.click())"
+                "{script}; {tick}; setTimeout(() => document.querySelector('#lend')?.click())"
             ));
         };
         jump(&phone, "/");

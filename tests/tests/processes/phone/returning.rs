@@ -198,7 +198,12 @@ fn a_loan_without_a_signal_reads_not_sent_and_leaves_once_the_app_is_back_online
     phone.find("#unsent");
     jump(&phone, "/");
     phone.wait_for_text("#undelivered", "Not sent yet");
-    assert!(counter.shop.items("loans").is_empty());
+    // The scan was made with a signal, so the first loan's revocation may have arrived.
+    let arrived = counter.shop.items("loans");
+    assert!(
+        arrived.len() <= 1 && arrived.iter().all(|loan| loan["state"] == "revoked"),
+        "{arrived:?}"
+    );
 
     phone.go("about:blank");
     set_offline(false);
