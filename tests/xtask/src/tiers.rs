@@ -1,7 +1,7 @@
 //! Sorts every test into a tier, and runs the tiers above `cargo test` with nextest.
 //!
-//! `cargo test` runs the default members of the workspace, and CI the simulator's tests except its
-//! [`RANDOM_RUNS`]. Any other test belongs to the first of these that names it: [`CI`],
+//! `cargo test` runs the default members of the workspace, and the group `simulation` all tests of
+//! the simulator. Any other test belongs to the first of these that names it: [`CI`],
 //! [`ON_REQUEST`], [`FULL`]. The last group of `FULL` takes the rest, so that no test can be left
 //! out. Only the [`LONG_FORMS`] of tests that are in a tier are left to `cargo xtask long`.
 //!
@@ -62,12 +62,8 @@ const LONG_FORMS: &str =
 const MEMORY_SEARCHES: &str =
     "test(c13_no_plaintext_anywhere::) | test(::a_locked_node_has_no_key_in_its_memory)";
 
-/// The simulator's tests that replay whole runs. They take longer than all its scenarios.
-const RANDOM_RUNS: &str = "test(::random_runs::)";
-/// The simulation runs that CI requires: one for each of the eight kinds of faults.
-const RUNS_IN_CI: u32 = 8;
-/// The further runs that `full` requires.
-const RUNS_IN_FULL: u32 = 292;
+/// The simulation runs that `full` requires.
+const RUNS: u32 = 300;
 
 /// A part of `cargo xtask full` that can run alone.
 pub struct Group {
@@ -105,9 +101,9 @@ pub static FULL: &[Group] = &[
     },
     Group {
         name: "simulation",
-        about: "The simulator's runs, up to the 300th, and those that once failed.",
+        about: "The simulator's scenarios and claims, and its first 300 runs.",
         tests: &[],
-        run: |_| simulate_further_runs(),
+        run: |_| simulate(),
     },
     Group {
         name: "systems",
@@ -226,14 +222,7 @@ pub static FULL: &[Group] = &[
 /// Runs the tests that CI adds to `cargo test`.
 pub fn ci() -> Done {
     run_tests(&ci_filter())?;
-    shell::run(&mut cargo("test --quiet --workspace --doc"))?;
-
-    run_simulator_tests(&format!("not {RANDOM_RUNS}"))?;
-
-    // So few runs would not repay the build of `cargo simulate`.
-    shell::run(&mut cargo(&format!(
-        "run --quiet --profile sim --package allod-sim -- --seeds {RUNS_IN_CI}"
-    )))
+    shell::run(&mut cargo("test --quiet --workspace --doc"))
 }
 
 /// Runs the groups that are named, or all of [`FULL`] if none is. A failed group does not stop the
@@ -275,7 +264,7 @@ pub fn full(names: &[&str]) -> Done {
     .into())
 }
 
-/// Prints the tests of a group, or with `ci` those that CI adds beside the simulator's.
+/// Prints the tests of a group, or with `ci` those that CI adds.
 pub fn list(name: &str) -> Done {
     let filter = if name == "ci" {
         ci_filter()
@@ -340,12 +329,6 @@ fn run_tests(filter: &str) -> Done {
     check_tests(&mut select("run", filter)?)
 }
 
-fn run_simulator_tests(filter: &str) -> Done {
-    check_tests(
-        nextest("run --cargo-profile sim --package allod-sim")?.args(["--filterset", filter]),
-    )
-}
-
 /// Runs nextest. Unlike [`shell::run`] it does not quote a failed command, whose filterset would
 /// fill a screen.
 fn check_tests(nextest: &mut Command) -> Done {
@@ -383,12 +366,10 @@ fn shipped() -> Done {
     shell::run(command("python3", "-B tests/systems/job.py --kills 3").arg(&program))
 }
 
-/// Performs the simulation runs that follow those of CI.
-fn simulate_further_runs() -> Done {
-    run_simulator_tests(RANDOM_RUNS)?;
-    shell::run(&mut cargo(&format!(
-        "simulate --from {RUNS_IN_CI} --seeds {RUNS_IN_FULL}"
-    )))
+/// Runs the simulator's tests, and then its random runs.
+fn simulate() -> Done {
+    check_tests(&mut nextest("run --cargo-profile sim --package allod-sim")?)?;
+    shell::run(&mut cargo(&format!("simulate --seeds {RUNS}")))
 }
 
 #[cfg(test)]
