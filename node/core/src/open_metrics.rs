@@ -99,6 +99,22 @@ impl Metrics {
         self.0.register(name, help, family);
     }
 
+    /// Adds a counter for each pair of values that two labels have had.
+    pub fn add_counter_table(
+        &mut self,
+        name: &'static str,
+        help: &'static str,
+        labels: [&'static str; 2],
+        counts: &std::collections::BTreeMap<[String; 2], u64>,
+    ) {
+        let family = Family::<Vec<(&'static str, String)>, Counter>::default();
+        for (values, count) in counts {
+            let row = labels.into_iter().zip(values.clone()).collect();
+            family.get_or_create(&row).inc_by(*count);
+        }
+        self.0.register(name, help, family);
+    }
+
     /// Registers a metric that the caller maintains between requests.
     pub fn add(&mut self, name: &'static str, help: &'static str, metric: impl Metric) {
         self.0.register(name, help, metric);

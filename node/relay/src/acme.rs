@@ -2,8 +2,9 @@
 //!
 //! The authority checks the name on the relay's own port (TLS-ALPN-01, RFC 8737), so no other port
 //! is needed. Until the first certificate has come, every other handshake fails. A certificate is
-//! renewed when a third of its life is left, whatever that life is.
+//! renewed when the authority advises it, and at the latest when a third of its life is left.
 
+mod advice;
 mod order;
 mod transport;
 
@@ -23,8 +24,12 @@ use allod_platform::{home::replace_file, locked};
 use rustls::{ServerConfig, server::Acceptor};
 use tokio::{net::TcpStream, time::sleep};
 use tokio_rustls::LazyConfigAcceptor;
+use zeroize::Zeroizing;
 
-use self::order::{CHALLENGE_PROTOCOL, OrderError};
+use self::{
+    advice::Advice,
+    order::{CHALLENGE_PROTOCOL, OrderError},
+};
 
 /// The directory of Let's Encrypt.
 pub const LETS_ENCRYPT: &str = "https://acme-v02.api.letsencrypt.org/directory";
@@ -115,7 +120,10 @@ impl Issued {
             return None;
         }
 
-        let certificate = Certificate::load(file.to_owned(), file.to_owned()).ok()?;
+        Self::new(Certificate::load(file.to_owned(), file.to_owned()).ok()?)
+    }
+
+    fn new(certificate: Arc<Certificate>) -> Option<Self> {
         Some(Self {
             validity: Validity::of(&certificate)?,
             certificate,
@@ -176,40 +184,89 @@ impl ManagedCertificate {
     /// Orders a certificate whenever one is due, until it is dropped.
     pub(crate) async fn keep_valid(self: Arc<Self>) {
         let mut retry = RETRY_MIN;
+        let mut advice = Advice::new(&self.directory);
+        // The file's text for the certificate in use, until it is saved.
+        let mut unsaved: Option<Zeroizing<Vec<u8>>> = None;
         loop {
-            let wait = self.until_renewal();
+            unsaved.take_if(|text| self.save(text));
+            let wait = self
+                .until_renewal()
+                .min(self.until_advised(&mut advice).await);
             if !wait.is_zero() {
-                sleep(wait.min(SLEEP_MAX)).await;
+                let pause = if unsaved.is_some() {
+                    RETRY_MIN
+                } else {
+                    SLEEP_MAX
+                };
+                sleep(wait.min(pause)).await;
                 continue;
             }
 
-            let outcome = self.renew().await;
+            let outcome = self.renew(&mut unsaved).await;
             locked(&self.challenge).take();
             if let Err(error) = outcome {
+                unsaved.take_if(|text| self.save(text));
                 self.report(&error);
                 sleep(retry).await;
                 retry = RETRY_MAX.min(retry * 2);
             } else {
                 tracing::info!("the relay has a new certificate");
-                let _ = fs::remove_file(&self.problem_file);
+                advice.forget();
                 retry = RETRY_MIN;
             }
         }
     }
 
-    async fn renew(&self) -> Result<(), OrderError> {
+    /// Orders a certificate and serves it, and leaves the text of its file in `unsaved`. A full disk
+    /// must not cost another order, since an authority allows only a few in a week.
+    async fn renew(&self, unsaved: &mut Option<Zeroizing<Vec<u8>>>) -> Result<(), OrderError> {
         let offer = |config| *locked(&self.challenge) = Some(config);
         let pem = order::order(&self.directory, &self.name, offer).await?;
         let origin = format!("{ORIGIN_LINE}{}\n", self.directory);
-        replace_file(&self.file, &[origin.as_bytes(), pem.as_bytes()].concat())?;
+        let text = Zeroizing::new([origin.as_bytes(), pem.as_bytes()].concat());
 
-        let issued = Issued::load(&self.file, &self.directory).ok_or(OrderError::Unusable)?;
+        let certificate = Certificate::from_pem(&text, &self.file).ok();
+        let issued = certificate
+            .and_then(Issued::new)
+            .ok_or(OrderError::Unusable)?;
         *locked(&self.current) = Some(issued);
+        *unsaved = Some(text);
+
         // Without this, a wrong clock would order without pause.
         if self.until_renewal().is_zero() {
             return Err(OrderError::DueAtOnce);
         }
         Ok(())
+    }
+
+    /// Writes the certificate's file, and returns whether that worked.
+    fn save(&self, text: &[u8]) -> bool {
+        match replace_file(&self.file, text) {
+            Ok(()) => {
+                let _ = fs::remove_file(&self.problem_file);
+                true
+            }
+            Err(error) => {
+                let why = OrderError::Saving(error).to_string();
+                tracing::error!(
+                    why,
+                    "the relay serves a certificate that a restart would lose"
+                );
+                let _ = replace_file(&self.problem_file, why.as_bytes());
+                false
+            }
+        }
+    }
+
+    /// How long it is until the renewal that the authority advises, if it has advised one.
+    async fn until_advised(&self, advice: &mut Advice) -> Duration {
+        let in_use = locked(&self.current)
+            .as_ref()
+            .map(|it| it.certificate.end_entity());
+        match in_use {
+            Some(certificate) => advice.until_renewal(&certificate).await,
+            None => Duration::MAX,
+        }
     }
 
     fn report(&self, error: &OrderError) {

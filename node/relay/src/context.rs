@@ -1,5 +1,6 @@
 //! What the tasks of a running relay share.
 
+use std::{collections::BTreeMap, sync::Mutex};
 use std::{hash::Hash, sync::Arc};
 
 use allod_core::domain_file;
@@ -17,6 +18,8 @@ pub(crate) struct Context {
     pub(crate) tls: Acceptor,
     pub(crate) outside: Arc<dyn Outside>,
     pub(crate) store: Store,
+    /// How often each push service has answered with each HTTP status since the start.
+    pub(crate) push_answers: Mutex<BTreeMap<[String; 2], u64>>,
 }
 
 /// The keys in sellers' files, by domain.

@@ -9,6 +9,7 @@ mod vapid;
 use std::{sync::Arc, time::Duration};
 
 use allod_core::http_client::Reach;
+use allod_platform::locked;
 use tokio::{
     task::{AbortHandle, JoinSet},
     time::sleep,
@@ -114,11 +115,16 @@ fn prepare(context: &Context, signer: &mut Signer, endpoint: &str) -> Option<Pus
 /// Sends one push, and records how it ended.
 async fn send(context: Arc<Context>, due: DuePush, push: Option<Push>) {
     let outcome = match push {
-        Some(push) => match context.outside.send_push(push).await {
-            Some(200..300) => PushOutcome::Accepted,
-            Some(404 | 410) => PushOutcome::Gone,
-            _ => PushOutcome::Failed,
-        },
+        Some(push) => {
+            let status = context.outside.send_push(push).await;
+            let outcome = match status {
+                Some(200..300) => PushOutcome::Accepted,
+                Some(404 | 410) => PushOutcome::Gone,
+                _ => PushOutcome::Failed,
+            };
+            count_answer(&context, &due.endpoint, status, outcome);
+            outcome
+        }
         None => PushOutcome::Gone,
     };
 
@@ -127,6 +133,29 @@ async fn send(context: Arc<Context>, due: DuePush, push: Option<Push>) {
         .store
         .write(move |ledger| ledger.finish_push(&due, outcome));
     let _ = recording.await;
+}
+
+/// Counts a service's answer, and logs the first failure of each kind. Phones can't tell that their
+/// pushes are refused, so only the operator can notice.
+fn count_answer(context: &Context, endpoint: &str, status: Option<u16>, outcome: PushOutcome) {
+    let services = &context.config.push_services;
+    let origin = find_origin(services, endpoint).unwrap_or_default();
+    let service = services.iter().find(|service| service.includes(origin));
+    let service = service.map_or("", PushService::name);
+    let status = status.map_or_else(|| "none".to_owned(), |status| status.to_string());
+
+    let mut counts = locked(&context.push_answers);
+    let count = counts
+        .entry([service.to_owned(), status.clone()])
+        .or_default();
+    *count += 1;
+    if *count == 1 && matches!(outcome, PushOutcome::Failed) {
+        tracing::warn!(
+            service,
+            status,
+            "a push service did not take a notification"
+        );
+    }
 }
 
 #[cfg(test)]

@@ -5,9 +5,10 @@ use axum::http::Uri;
 
 use crate::limits::ENDPOINT_MAX_BYTES;
 
-/// The services of Chrome, Firefox, Safari and Edge.
-const OF_BROWSERS: [&str; 4] = [
+/// The services of Chrome and its other channels, Firefox, Safari and Edge.
+const OF_BROWSERS: [&str; 5] = [
     "https://fcm.googleapis.com",
+    "https://jmt17.google.com",
     "https://updates.push.services.mozilla.com",
     "https://*.push.apple.com",
     "https://*.notify.windows.com",
@@ -39,6 +40,11 @@ impl PushService {
     #[must_use]
     pub fn of_browsers() -> Vec<Self> {
         OF_BROWSERS.into_iter().filter_map(Self::parse).collect()
+    }
+
+    /// Its origin, without a wildcard.
+    pub(crate) fn name(&self) -> &str {
+        self.origin.as_str()
     }
 
     pub(crate) fn includes(&self, origin: &str) -> bool {

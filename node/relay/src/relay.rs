@@ -95,6 +95,7 @@ impl Relay {
             config,
             outside,
             store,
+            push_answers: Default::default(),
         });
 
         let mut tasks = JoinSet::new();

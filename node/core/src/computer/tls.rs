@@ -57,13 +57,26 @@ impl Certificate {
     /// # Errors
     /// If a file can't be read or lacks its part, or if the key is not the certificate's.
     pub fn load(chain_file: PathBuf, key_file: PathBuf) -> Result<Arc<Self>, NodeRefusal> {
-        let in_use = Mutex::new(LoadedCertificate::from_files(&chain_file, &key_file)?);
-        Ok(Arc::new(Self {
+        let loaded = LoadedCertificate::from_files(&chain_file, &key_file)?;
+        Ok(Self::new(chain_file, key_file, loaded))
+    }
+
+    /// Takes a key and its chain from the text that `file` has, or is yet to get.
+    ///
+    /// # Errors
+    /// As [`Self::load`].
+    pub fn from_pem(pem: &[u8], file: &Path) -> Result<Arc<Self>, NodeRefusal> {
+        let loaded = LoadedCertificate::parse((file, pem), (file, pem))?;
+        Ok(Self::new(file.to_owned(), file.to_owned(), loaded))
+    }
+
+    fn new(chain_file: PathBuf, key_file: PathBuf, loaded: LoadedCertificate) -> Arc<Self> {
+        Arc::new(Self {
             chain_file,
             key_file,
-            in_use,
+            in_use: Mutex::new(loaded),
             is_renewal_refused: AtomicBool::new(false),
-        }))
+        })
     }
 
     /// Reads the files again, and logs the outcome under the name of the port. Unusable files
@@ -150,20 +163,31 @@ pub async fn accept(
 
 impl LoadedCertificate {
     fn from_files(chain: &Path, key: &Path) -> Result<Self, NodeRefusal> {
+        Self::parse(
+            (chain, &read_secret_file(chain)?),
+            (key, &read_secret_file(key)?),
+        )
+    }
+
+    /// Each part is a file with its content.
+    fn parse(
+        (chain, chain_pem): (&Path, &[u8]),
+        (key, key_pem): (&Path, &[u8]),
+    ) -> Result<Self, NodeRefusal> {
         let unusable = |path: &Path, fault: TlsFault| NodeRefusal::GatewayTls {
             path: display_path(path),
             fault: fault.as_str().to_owned(),
         };
 
-        let certificates = CertificateDer::pem_slice_iter(&read_secret_file(chain)?)
+        let certificates = CertificateDer::pem_slice_iter(chain_pem)
             .collect::<Result<Vec<_>, _>>()
             .unwrap_or_default();
         let own = certificates
             .first()
             .cloned()
             .ok_or_else(|| unusable(chain, TlsFault::NoCertificate))?;
-        let private_key = PrivateKeyDer::from_pem_slice(&read_secret_file(key)?)
-            .map_err(|_| unusable(key, TlsFault::NoKey))?;
+        let private_key =
+            PrivateKeyDer::from_pem_slice(key_pem).map_err(|_| unusable(key, TlsFault::NoKey))?;
 
         let config = ServerConfig::builder_with_provider(Arc::new(aws_lc_rs::default_provider()))
             .with_safe_default_protocol_versions()

@@ -55,14 +55,7 @@ pub(super) async fn order(
     name: &str,
     offer: impl Fn(Arc<ServerConfig>),
 ) -> Result<Zeroizing<String>, OrderError> {
-    let new_account = NewAccount {
-        contact: &[],
-        terms_of_service_agreed: true,
-        only_return_existing: false,
-    };
-    let (account, _) = Account::builder_with_http(Box::new(Transport::new()))
-        .create(&new_account, directory.to_owned(), None)
-        .await?;
+    let account = open_account(directory).await?;
     let identifiers = [Identifier::Dns(name.to_owned())];
     let mut order = account.new_order(&NewOrder::new(&identifiers)).await?;
 
@@ -93,6 +86,19 @@ pub(super) async fn order(
     let mut pem = Zeroizing::new(order.finalize().await?);
     pem.push_str(&order.poll_certificate(&POLLING).await?);
     Ok(pem)
+}
+
+/// Opens an account at an authority. It has no contact, and is never stored.
+pub(super) async fn open_account(directory: &str) -> Result<Account, instant_acme::Error> {
+    let new_account = NewAccount {
+        contact: &[],
+        terms_of_service_agreed: true,
+        only_return_existing: false,
+    };
+    let (account, _) = Account::builder_with_http(Box::new(Transport::new()))
+        .create(&new_account, directory.to_owned(), None)
+        .await?;
+    Ok(account)
 }
 
 /// What the authority says about its failed check.

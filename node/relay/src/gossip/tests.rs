@@ -235,6 +235,7 @@ async fn only_the_first_copy_of_a_notice_counts_as_stored() {
             config,
             outside: world,
             store,
+            push_answers: Default::default(),
         }),
         url("evil"),
         Arc::default(),

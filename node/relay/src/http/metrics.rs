@@ -165,6 +165,12 @@ async fn collect_metrics(server: &Server) -> Metrics {
         u64::from(server.is_ready()),
     );
     server.counters.add_to(&mut metrics);
+    metrics.add_counter_table(
+        "relay_pushes",
+        "Notifications by their push service and the HTTP status of its answer",
+        ["service", "status"],
+        &locked(&server.context.push_answers),
+    );
     if let Acceptor::Managed(certificate) = &server.context.tls {
         metrics.add_gauge(
             "relay_certificate_valid_seconds",

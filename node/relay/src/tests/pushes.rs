@@ -173,6 +173,18 @@ async fn a_failed_push_is_tried_again_and_an_ended_subscription_is_forgotten() {
 }
 
 #[tokio::test]
+async fn a_refused_push_is_counted_by_its_service_and_status() {
+    let (relay, ana) = (super::capacity::measured().await, secret(1));
+    relay.subscribe(&ana, ENDPOINT).await;
+    locked(&relay.world.push_answers).insert(ENDPOINT.to_owned(), Some(403));
+    relay.post_news(&ana, "first").await.unwrap();
+    assert_eq!(relay.pushes_after(PUSH_DELAY).await, 1);
+
+    let series = r#"pushes_total{service="https://fcm.googleapis.com",status="403"}"#;
+    assert_eq!(super::capacity::metric(&relay, series).await, 1);
+}
+
+#[tokio::test]
 async fn only_a_listed_service_is_called_and_only_for_an_open_mailbox() {
     let (mut relay, ana) = subscribed().await;
     let elsewhere = json!({ "endpoint": "http://127.0.0.1:9400/metrics" });

@@ -129,6 +129,27 @@ fn a_relay_gets_its_certificate_and_keeps_it_over_a_restart() {
 }
 
 #[test]
+fn a_relay_serves_a_certificate_that_it_cannot_save() {
+    let world = World::new(Engine::Sled);
+    let port = free_port();
+    let authority = Authority::start(&world, port, 90 * 86_400);
+    let relay = world.uninitialised_node("relay");
+    allod_platform::home::create_directory(
+        &relay.home.join("certificate-localhost.pem/in-the-way"),
+    )
+    .unwrap();
+
+    let _serving = authority.serve(&relay, port);
+    eventually("it has a certificate", 60, || {
+        authority.accepted_chain(port)
+    });
+    let why = eventually("it says why", 60, || {
+        allod_relay::certificate_problem(&relay.home)
+    });
+    assert!(why.contains("could not be saved"), "{why}");
+}
+
+#[test]
 fn a_relay_renews_its_certificate_while_it_serves() {
     let world = World::new(Engine::Sled);
     let port = free_port();
