@@ -20,7 +20,7 @@ mirror-why = { $fault ->
     [lost] The database can’t be reached.
     [silent] The database didn’t respond in time.
     [unencrypted] The database doesn’t offer TLS that Allod can use.
-    [certificate] The database’s certificate is for another host, has expired, or has no trusted root.
+    [certificate] The database’s certificate is for another host, has expired, has no trusted root, or lacks a subjectAltName.
     [roots] The root certificates couldn’t be read.
     [encoding] The database’s encoding isn’t UTF8.
     [login] The database refused this user’s login.
@@ -36,7 +36,7 @@ mirror-why = { $fault ->
     .try = { $fault ->
         [lost] check the URL’s host and port, and that the server is running and accepts writes
         [unencrypted] turn on ssl on the server; or, only on a network you trust, add sslmode=disable to the URL
-        [certificate] use the host name on the certificate, and give its root in the URL: sslrootcert=/PATH/root.pem
+        [certificate] use the host name on the certificate, and give its root in the URL: sslrootcert=/PATH/root.pem; if your root signed it without a subjectAltName, sign it again: echo subjectAltName=DNS:HOST | openssl x509 -req -in server.csr -CA root.crt -CAkey root.key -days 365 -extfile /dev/stdin -out server.crt
         [roots] check that sslrootcert points to a PEM file that the running Allod can read
         [encoding] create a UTF8 database: createdb --encoding UTF8 --template template0 shop
         [login] check the URL’s user and password, and the server’s pg_hba.conf

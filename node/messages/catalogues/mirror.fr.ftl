@@ -20,7 +20,7 @@ mirror-why = { $fault ->
     [lost] La base est injoignable.
     [silent] La base n’a pas répondu à temps.
     [unencrypted] La base ne propose pas de TLS qu’Allod puisse utiliser.
-    [certificate] Le certificat de la base est celui d’un autre hôte, a expiré ou n’a pas de racine de confiance.
+    [certificate] Le certificat de la base est celui d’un autre hôte, a expiré, n’a pas de racine de confiance ou n’a pas de subjectAltName.
     [roots] Les certificats racines n’ont pas pu être lus.
     [encoding] L’encodage de la base n’est pas UTF8.
     [login] La base refuse cet utilisateur.
@@ -36,7 +36,7 @@ mirror-why = { $fault ->
     .try = { $fault ->
         [lost] vérifiez l’hôte et le port de l’URL, et que le serveur tourne et accepte les écritures
         [unencrypted] activez ssl sur le serveur ; sur un réseau de confiance seulement, ajoutez sslmode=disable à l’URL
-        [certificate] utilisez le nom d’hôte du certificat, et indiquez sa racine dans l’URL : sslrootcert=/CHEMIN/racine.pem
+        [certificate] utilisez le nom d’hôte du certificat, et indiquez sa racine dans l’URL : sslrootcert=/CHEMIN/racine.pem ; si votre racine l’a signé sans subjectAltName, signez-le de nouveau : echo subjectAltName=DNS:HOTE | openssl x509 -req -in server.csr -CA root.crt -CAkey root.key -days 365 -extfile /dev/stdin -out server.crt
         [roots] vérifiez que sslrootcert désigne un fichier PEM que l’Allod en marche peut lire
         [encoding] créez une base en UTF8 : createdb --encoding UTF8 --template template0 boutique
         [login] vérifiez l’utilisateur et le mot de passe de l’URL, et le fichier pg_hba.conf du serveur

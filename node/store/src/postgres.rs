@@ -24,6 +24,7 @@ mod fetched;
 mod key_range;
 mod lease;
 mod marks;
+mod root_file;
 mod rows;
 mod schema;
 mod secret;

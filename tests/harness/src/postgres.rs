@@ -241,6 +241,20 @@ impl Postgres {
         self.directory().join("root.pem")
     }
 
+    /// Works like [`Self::certify`], with a certificate that signs itself and has only a common name, as
+    /// in PostgreSQL's manual. Returns its file.
+    pub fn certify_itself(&self, host: &str) -> PathBuf {
+        let script = format!(
+            "umask 077; openssl req -new -x509 -days 2 -nodes -subj /CN={host} \
+                -keyout data/server.key -out data/server.crt"
+        );
+        self.run_as_owner(Command::new("sh").args(["-c", &script]))
+            .expect_success();
+        self.stop();
+        self.resume();
+        self.directory().join("data/server.crt")
+    }
+
     fn psql(&self) -> Command {
         let mut psql = self.client("psql");
         psql.args(["-XAtq", "-vON_ERROR_STOP=1"]);

@@ -12,13 +12,7 @@ use std::{
 
 use allod_protocol::back_office::mirror::{DatabaseName, DatabaseUrl};
 use rustls::{
-    CertificateError, ClientConfig, DigitallySignedStruct, RootCertStore, SignatureScheme,
-    client::{
-        WebPkiServerVerifier,
-        danger::{HandshakeSignatureValid, ServerCertVerified, ServerCertVerifier},
-    },
-    crypto::CryptoProvider,
-    pki_types::{CertificateDer, ServerName, UnixTime, pem::PemObject},
+    ClientConfig, RootCertStore, client::danger::ServerCertVerifier, crypto::CryptoProvider,
 };
 use tokio_postgres::{
     Config,
@@ -27,6 +21,7 @@ use tokio_postgres::{
 use zeroize::Zeroizing;
 
 use super::fault::Fault;
+use super::root_file::RootFileVerifier;
 
 /// Longest URL: enough for many hosts and a token as the password.
 const URL_MAX_BYTES: usize = 8_192;
@@ -268,18 +263,8 @@ impl DatabaseTarget {
         file: &Path,
         provider: Arc<CryptoProvider>,
     ) -> Result<Arc<dyn ServerCertVerifier>, Fault> {
-        let certificates = CertificateDer::pem_file_iter(file).map_err(|_| Fault::Roots)?;
-        let mut roots = RootCertStore::empty();
-        roots.add_parsable_certificates(certificates.map_while(Result::ok));
-
-        let verifier = WebPkiServerVerifier::builder_with_provider(Arc::new(roots), provider)
-            .build()
-            .map_err(|_| Fault::Roots)?;
-        if self.checks_name {
-            Ok(verifier)
-        } else {
-            Ok(Arc::new(AnyNameVerifier(verifier)))
-        }
+        let verifier = RootFileVerifier::load(file, self.checks_name, provider);
+        Ok(Arc::new(verifier.ok_or(Fault::Roots)?))
     }
 }
 
@@ -398,55 +383,5 @@ fn is_local(config: &Config) -> bool {
     match config.get_hostaddrs() {
         [] => config.get_hosts().iter().all(is_local_host),
         addresses => addresses.iter().all(IpAddr::is_loopback),
-    }
-}
-
-/// `verify-ca`: the certificate must come from the URL's own root, and may be for any host.
-#[derive(Debug)]
-struct AnyNameVerifier(Arc<WebPkiServerVerifier>);
-
-impl ServerCertVerifier for AnyNameVerifier {
-    fn verify_server_cert(
-        &self,
-        end_entity: &CertificateDer<'_>,
-        intermediates: &[CertificateDer<'_>],
-        server_name: &ServerName<'_>,
-        ocsp_response: &[u8],
-        now: UnixTime,
-    ) -> Result<ServerCertVerified, rustls::Error> {
-        match self
-            .0
-            .verify_server_cert(end_entity, intermediates, server_name, ocsp_response, now)
-        {
-            // The name is looked at last, after the chain has held.
-            Err(rustls::Error::InvalidCertificate(
-                CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. },
-            )) => Ok(ServerCertVerified::assertion()),
-            other => other,
-        }
-    }
-
-    fn verify_tls12_signature(
-        &self,
-        message: &[u8],
-        certificate: &CertificateDer<'_>,
-        signature: &DigitallySignedStruct,
-    ) -> Result<HandshakeSignatureValid, rustls::Error> {
-        self.0
-            .verify_tls12_signature(message, certificate, signature)
-    }
-
-    fn verify_tls13_signature(
-        &self,
-        message: &[u8],
-        certificate: &CertificateDer<'_>,
-        signature: &DigitallySignedStruct,
-    ) -> Result<HandshakeSignatureValid, rustls::Error> {
-        self.0
-            .verify_tls13_signature(message, certificate, signature)
-    }
-
-    fn supported_verify_schemes(&self) -> Vec<SignatureScheme> {
-        self.0.supported_verify_schemes()
     }
 }
