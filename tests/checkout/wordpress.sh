@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Starts Debian's WordPress with a database of its own in the working folder, and serves it at this port of loopback.
 # Its front page has an address form. It installs the plugin from each ZIP file as an upload would, and prints "ready".
+# With the folders of a WordPress and a WooCommerce in WORDPRESS and WOOCOMMERCE, it serves those as a shop.
 # Usage: wordpress.sh PORT ZIP…
 set -euo pipefail
 port=$1
@@ -16,7 +17,7 @@ until mariadb --no-defaults --socket="$here/socket" -e 'CREATE DATABASE wordpres
   sleep 0.2
 done
 
-cp -rL /usr/share/wordpress site 2>/dev/null || test -f site/wp-settings.php
+cp -rL "${WORDPRESS:-/usr/share/wordpress}" site 2>/dev/null || test -f site/wp-settings.php
 cat >site/wp-config.php <<PHP
 <?php
 define('DB_NAME', 'wordpress');
@@ -39,7 +40,9 @@ function wp_new_blog_notification() {}
 require 'site/wp-load.php';
 require ABSPATH . 'wp-admin/includes/upgrade.php';
 wp_install('Shop', 'owner', 'owner@shop.example', false);
-switch_theme('twentytwentythree');
+if (!getenv('WORDPRESS')) {
+    switch_theme('twentytwentythree');
+}
 
 kses_remove_filters();
 $form = '<form><input name="name"><input name="address_1"><input name="postcode"><input name="city"></form>';
@@ -47,6 +50,13 @@ $page = wp_insert_post(['post_type' => 'page', 'post_status' => 'publish', 'post
 update_option('show_on_front', 'page');
 update_option('page_on_front', $page);
 PHP
+
+if [ -n "${WOOCOMMERCE:-}" ]; then
+  cp -r "$WOOCOMMERCE" site/wp-content/plugins/woocommerce
+  for step in activate stock; do
+    php "$(dirname "$0")/woocommerce.php" "$step" >&2
+  done
+fi
 
 for archive in "$@"; do
   ARCHIVE=$archive php >&2 <<'PHP'
@@ -69,4 +79,4 @@ if (is_file($_SERVER['DOCUMENT_ROOT'] . explode('?', $_SERVER['REQUEST_URI'])[0]
 require $_SERVER['DOCUMENT_ROOT'] . '/index.php';
 PHP
 echo ready
-exec php -q -S "127.0.0.1:$port" -t site router.php
+exec php -q -d opcache.enable_cli=1 -d memory_limit=512M -S "127.0.0.1:$port" -t site router.php

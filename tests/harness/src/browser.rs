@@ -519,7 +519,9 @@ impl Browser {
             });
         } else {
             // The buttons of a decision ignore the pointer until their animation has ended.
-            self.run_script("document.getAnimations().forEach(animation => animation.finish())");
+            self.run_script(
+                "document.getAnimations().filter(it => it.animationName == 'settle').forEach(it => it.finish())",
+            );
             self.run_script(&format!(
                 "document.querySelector({}).scrollIntoView({{ block: 'center' }})",
                 json!(selector)

@@ -3,6 +3,7 @@
 
 mod files;
 mod script;
+mod woocommerce;
 mod wordpress;
 
 use allod_harness::{BackgroundCommand, Node, World};

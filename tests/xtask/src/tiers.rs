@@ -41,6 +41,7 @@ const CI: &[&str] = &[
     // mirror and as a store. The phone has none, since its app takes too long to build.
     "test(browser::the_main_job_with_a_link_that_the_browser_opens)",
     "test(browser::demo::a_newcomer_lends_sees_it_at_the_shop_and_takes_it_back_in_english)",
+    "test(script::a_form_that_folds_and_reloads)",
     "test(routers::two_homes_behind_the_hardest_routers)",
     "test(mailed_letters::a_letter_goes_once_as_it_was_shown)",
     "test(mirror::a_purge_waits_for_a_locked_row)",
@@ -81,6 +82,12 @@ pub static ON_REQUEST: &[Group] = &[
         name: "samples",
         about: "Other programs' files. It needs them in ../shared.",
         tests: &[SAMPLES],
+        run: run_tests,
+    },
+    Group {
+        name: "woocommerce",
+        about: "Orders in WooCommerce. It needs the folders WORDPRESS and WOOCOMMERCE.",
+        tests: &["test(/^checkout_site::woocommerce::/)"],
         run: run_tests,
     },
     Group {

@@ -2,7 +2,8 @@
 //
 // The script adds a button to a page that has an address form. The customer lends her address in her own
 // Allod, and comes back with a parcel code. The script fills in that code and her town, so the website never
-// gets her name or street. It contacts nobody, and never submits the form.
+// gets her name or street. It contacts nobody, and never submits the form. Once she has lent, it holds the
+// form back for as long as the delivery address lacks her code.
 //
 //   <script src="/.well-known/allod.js" data-fields="address-line1=line1&address-level2=line4"></script>
 //
@@ -30,9 +31,14 @@
       filling: "Filling in the form…",
       filled: "The form has your parcel code. The shop gets your address from Allod, for the label.",
       addTown: "The form has your parcel code. Add your country, postcode and town as Allod shows them.",
-      incomplete: "The form didn’t accept everything. Check the address below before you order.",
+      addRegion: "The form has your parcel code. Choose your region below before you order.",
+      incomplete: "The form has your parcel code, but didn’t accept everything. Complete the address below.",
+      missing: "The delivery address doesn’t have your parcel code, so your order can’t be sent yet.",
+      again: "Fill in my code",
       noCountry: "This form doesn’t offer the country of the address that you chose, so nothing was filled in.",
-      notOurs: "Nothing was filled in, because this tab didn’t ask Allod. If it shows you a code, type it below.",
+      notOurs:
+        "Nothing was filled in, because this browser didn’t ask Allod. " +
+        "Allod shows your parcel code under Your orders. Type it below.",
       cleared: "A parcel code serves one order, so the earlier one was removed. Use Allod again, or type your address.",
       sentBefore: "You’ve sent this parcel code before. If that order is placed, use Allod again for a new one.",
       undo: "Type my address instead",
@@ -52,10 +58,14 @@
       filling: "Remplissage du formulaire…",
       filled: "Le formulaire contient votre code colis. La boutique obtient votre adresse par Allod, pour l’étiquette.",
       addTown: "Le formulaire contient votre code colis. Ajoutez le pays, le code postal et la ville qu’Allod affiche.",
-      incomplete: "Le formulaire n’a pas tout accepté. Vérifiez l’adresse ci-dessous avant de commander.",
+      addRegion: "Le formulaire contient votre code colis. Choisissez votre région ci-dessous avant de commander.",
+      incomplete: "Le formulaire contient votre code colis, mais n’a pas tout accepté. Complétez l’adresse ci-dessous.",
+      missing: "L’adresse de livraison ne contient pas votre code colis. Votre commande ne peut pas encore partir.",
+      again: "Remplir avec mon code",
       noCountry: "Ce formulaire ne propose pas le pays de l’adresse choisie. Rien n’a donc été rempli.",
       notOurs:
-        "Rien n’a été rempli, car la demande ne vient pas de cet onglet. Si Allod affiche un code, saisissez-le.",
+        "Rien n’a été rempli, car la demande ne vient pas de ce navigateur. " +
+        "Allod affiche votre code colis sous Vos commandes. Saisissez-le ci-dessous.",
       cleared:
         "Un code colis ne sert qu’à une commande, et le précédent a été retiré. " +
         "Utilisez de nouveau Allod, ou saisissez votre adresse.",
@@ -67,9 +77,15 @@
 
   // Time enough to set up the app at the first order.
   const KEEP_MS = 60 * 60 * 1000;
+  // She may have the checkout open in several tabs.
+  const TRIPS_MAX = 8;
   // A form may rebuild or reset its fields after the country changes, so values count once they have held.
   const HOLD_MS = 1000;
+  // A list's options may still be on their way.
+  const OPTIONS_MS = 3000;
   const GIVE_UP_MS = 10000;
+  // A field that rewrites its value is left alone after this many attempts to restore it.
+  const RESTORES_MAX = 5;
   const FILL_INTERVAL_MS = 100;
   // A page can set a field's value without any event, so the script looks again and again.
   const LOOK_INTERVAL_MS = 300;
@@ -82,7 +98,8 @@
   // Parcel codes: 11 characters of Crockford's Base32, and a check character (Luhn mod 32).
 
   const ALPHABET = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
-  const STREET_WITH_CODE = /^\s*allod\s+\w{4}-\w{4}-\w{4}\s*$/i;
+  // A form may have made her add a house number.
+  const STREET_WITH_CODE = /\ballod\s+(\w{4}-\w{4}-\w{4})\b/i;
 
   /** Returns the code as `XXXX-XXXX-XXXX`, or null if it is mistyped. */
   function parseCode(text) {
@@ -101,6 +118,12 @@
       sum += Math.floor(weighted / 32) + (weighted % 32);
     }
     return sum % 32 === 0 ? characters.match(/.{4}/g).join("-") : null;
+  }
+
+  /** The right code in a street's text, or null. */
+  function codeIn(street) {
+    const [, code] = STREET_WITH_CODE.exec(street) ?? [];
+    return code ? parseCode(code) : null;
   }
 
   // Storage. A browser may forbid it, and she then types the code.
@@ -148,6 +171,7 @@
     "address-line1": /^(address|line|addressline|street)1$/,
     "address-line2": /^(address|line|addressline|street)2$/,
     "address-line3": /^(address|line|addressline|street)3$/,
+    "house-number": /^(house|street)(number|no|nr)$/,
     "address-level1": /^(state|region|province|county)$/,
     "address-level2": /^(city|town)$/,
     "postal-code": /^(postcode|postalcode|zip|zipcode)$/,
@@ -190,29 +214,51 @@
     return field.getClientRects().length > 0 && getComputedStyle(field).visibility === "visible";
   }
 
+  /** The button that unfolds a hidden field, as in a form that shows a remembered address as a card. */
+  function openerOf(field) {
+    const openers = [...document.querySelectorAll("[aria-controls][aria-expanded=false]")].filter(isShown);
+    return openers.find((opener) => document.getElementById(opener.getAttribute("aria-controls"))?.contains(field));
+  }
+
+  function unfold({ street }) {
+    if (!isShown(street)) openerOf(street)?.click();
+  }
+
+  function controlsIn(parent) {
+    return [...parent.querySelectorAll("input, select, textarea")].filter((field) => !field.disabled);
+  }
+
   /**
-   * Finds the delivery address, which is the billing address while the shipping fields are hidden.
-   * Returns its street field, and a map from parts to fields. Returns null if the page shows no address.
+   * Finds the addresses that the page shows or has folded, the one for the delivery first. That is the billing
+   * address while the shipping fields are hidden. Each has its section, its street, and a map from parts to fields.
    */
-  function findAddress() {
-    const candidates = [...document.querySelectorAll("input, select, textarea")]
-      .filter((field) => !field.disabled && /^(text|search|tel|number|textarea|select-one)$/.test(field.type))
+  function findAddresses() {
+    const candidates = controlsIn(document)
+      .filter((field) => /^(text|search|tel|number|textarea|select-one)$/.test(field.type))
       .map((field) => ({ field, part: partOf(field), section: sectionOf(field) }))
       .filter(({ part }) => part);
+    const isOffered = (field) => isShown(field) || openerOf(field);
+    const streets = candidates.filter(({ field, part }) => STREETS.includes(part) && isOffered(field));
 
-    const streets = candidates.filter(({ field, part }) => STREETS.includes(part) && isShown(field));
-    const streetIn = (section) => streets.find((street) => street.section === section);
-    const street = streetIn("shipping") ?? streetIn("unmarked") ?? streetIn("billing");
-    if (!street) return null;
+    const addresses = [];
+    for (const own of ["shipping", "unmarked", "billing"]) {
+      const street = streets.find(({ section }) => section === own);
+      if (!street) continue;
 
-    const fields = new Map([[street.part, street.field]]);
-    for (const wanted of [street.section, "unmarked"]) {
-      for (const { field, part, section } of candidates) {
-        const belongs = section === wanted && field.form === street.field.form;
-        if (belongs && !fields.has(part) && !STREETS.includes(part)) fields.set(part, field);
+      const fields = new Map([[street.part, street.field]]);
+      for (const wanted of [own, "unmarked"]) {
+        for (const { field, part, section } of candidates) {
+          const belongs = section === wanted && field.form === street.field.form;
+          if (belongs && !fields.has(part) && !STREETS.includes(part)) fields.set(part, field);
+        }
       }
+      addresses.push({ section: own, street: street.field, fields });
     }
-    return { street: street.field, fields };
+    return addresses;
+  }
+
+  function findAddress() {
+    return findAddresses()[0] ?? null;
   }
 
   // Filling it.
@@ -241,6 +287,7 @@
       "address-line1": [`Allod ${code}`],
       "address-line2": [""],
       "address-line3": [""],
+      "house-number": ["1"],
     };
   }
 
@@ -263,12 +310,19 @@
   /** The value that a field needs for these spellings. It is undefined if a list has no such option. */
   function valueFor(field, spellings) {
     if (!(field instanceof HTMLSelectElement)) return spellings[0];
+    if (spellings[0] === "") return undefined;
 
-    const wanted = spellings.map(fold);
-    const options = [...field.options].filter((option) => !option.disabled);
-    const byCode = options.find((option) => wanted.includes(fold(option.value)));
-    const byName = options.find((option) => wanted.includes(fold(option.text)));
-    return (byCode ?? byName)?.value;
+    const options = [...field.options].filter((option) => !option.disabled && option.value !== "");
+    const find = (textOf, plain) => options.find((option) => spellings.map(plain).includes(plain(textOf(option))));
+    const bare = (name) => fold(name.replace(/^co\.? |\b(county|province|prefecture|state)\b( of\b)?/gi, ""));
+    const found = find(({ value }) => value, fold) ?? find(({ text }) => text, fold) ?? find(({ text }) => text, bare);
+    return found?.value;
+  }
+
+  function isRequired(field) {
+    const isMarked = field.required || field.getAttribute("aria-required") === "true";
+    // A list whose empty option can't be chosen needs another.
+    return isMarked || field.closest(".validate-required") || field.querySelector("option[value='']:disabled");
   }
 
   /** Sets a value as typing would. React and its like watch the element's own setter, so it uses the prototype's. */
@@ -288,7 +342,8 @@
 
       const value = valueFor(field, spellings);
       if (value === undefined) {
-        if (spellings[0] !== "") pass.unmatched.push(part);
+        if (spellings[0] === "" && !isRequired(field) && field.value === "") continue;
+        pass.unmatched.push(part);
         // The shop would price another country's order.
         if (COUNTRIES.includes(part) && spellings[0] !== "") break;
       } else if (fold(field.value) !== fold(value)) {
@@ -300,6 +355,45 @@
     return pass;
   }
 
+  /** What the form had before her trip, by `keyOf`, without the fields that she has changed since. */
+  let restoring = new Map();
+
+  /** Gives fields and boxes those values. Returns whether it changed one. */
+  function restoreOnce(attempts) {
+    let hasChanged = false;
+    for (const field of controlsIn(document)) {
+      const key = keyOf(field);
+      const attempt = attempts.get(key) ?? 0;
+      if (!restoring.has(key) || attempt >= RESTORES_MAX) continue;
+
+      const value = restoring.get(key);
+      if (field.type === "checkbox" ? field.checked === value : field.value === value) continue;
+      if (field.type === "checkbox") {
+        field.click();
+      } else {
+        setValue(field, value);
+      }
+      attempts.set(key, attempt + 1);
+      hasChanged = true;
+    }
+    return hasChanged;
+  }
+
+  /** Says what is left for her to do once the values have held. A region that is not hers is emptied. */
+  function outcomeOf({ fields }, { town }, unmatched) {
+    if (!town) return "addTown";
+    if (town.country !== "" && unmatched.some((part) => COUNTRIES.includes(part))) return "noCountry";
+
+    const region = fields.get("address-level1");
+    if (unmatched.includes("address-level1")) setValue(region, "");
+    const isLacking = (field) => field.value === "" && isRequired(field) && field.parentElement.offsetParent;
+    if (region && (isLacking(region) || (unmatched.includes("address-level1") && region.value !== ""))) {
+      return "addRegion";
+    }
+    const isWhole = unmatched.every((part) => part === "address-level1") && ![...fields.values()].some(isLacking);
+    return isWhole ? "filled" : "incomplete";
+  }
+
   /** The timer of the filling that is under way. */
   let filling = null;
 
@@ -308,42 +402,44 @@
     filling = null;
   }
 
-  /** Fills the form, and repeats that until all values have held. */
+  /**
+   * Restores what was `saved`, fills the code into the delivery address, and repeats both until all values have held.
+   * With a `section`, it fills no other: her billing address must not get the code of a gift.
+   */
   function fill(answer) {
-    const spellings = spellingsOf(answer);
+    const spellings = answer.code ? spellingsOf(answer) : {};
+    const attempts = new Map();
+    restoring = new Map(answer.saved);
     const startedAt = performance.now();
     let changedAt = startedAt;
 
     function step() {
-      const address = findAddress();
+      const hasRestored = restoreOnce(attempts);
+      const found = findAddress();
+      const address = found?.section === (answer.section ?? found?.section) ? found : null;
+      if (address && answer.code) unfold(address);
       const pass = address && fillOnce(address.fields, spellings);
       const now = performance.now();
-      if (!pass || pass.hasChanged) changedAt = now;
+      if (!pass || pass.hasChanged || hasRestored) changedAt = now;
 
-      const hasHeld = now - changedAt >= HOLD_MS;
-      const isComplete = hasHeld && pass.unmatched.length === 0;
-      // A list's options may still be on their way.
-      if (!isComplete && now - startedAt < GIVE_UP_MS) return;
+      const hasHeld = now - changedAt >= (pass?.unmatched.length ? OPTIONS_MS : HOLD_MS);
+      if (!hasHeld && now - startedAt < GIVE_UP_MS) return;
 
       stopFilling();
-      if (isComplete) {
-        say(answer.town ? "filled" : "addTown");
-      } else if (pass?.unmatched.some((part) => COUNTRIES.includes(part))) {
-        say("noCountry");
-      } else {
-        say("incomplete");
-      }
+      if (answer.code) say(address ? outcomeOf(address, answer, pass.unmatched) : "missing");
     }
 
     stopFilling();
     setCurrentCode(answer.code, answer.town);
-    say("filling");
     filling = setInterval(step, FILL_INTERVAL_MS);
+    say(answer.code ? "filling" : null);
     step();
   }
 
   /** Empties the fields that hold a code or its placeholders. The postcode goes too, as its end may be made up. */
-  function removeCode({ street, fields }) {
+  function removeCode(address) {
+    unfold(address);
+    const { street, fields } = address;
     const filled = placeholders("");
     for (const [part, field] of fields) {
       const isPlaceholder = field.value !== "" && field.value === filled[part]?.[0];
@@ -367,21 +463,49 @@
   /** Whether she is still at the form that she filled: she reloaded it, went back to it, or the shop sent it back. */
   function isSameVisit() {
     const type = performance.getEntriesByType("navigation")[0]?.type;
-    const [referrer] = document.referrer.split("?");
-    return type === "reload" || type === "back_forward" || referrer === location.origin + location.pathname;
+    return type === "reload" || type === "back_forward" || document.referrer === location.href.split("#")[0];
   }
 
-  /** Whether the page has just loaded without a code that its form had, and that she has not sent yet. */
-  let mayHaveLostCode = false;
+  let isFirstLook = true;
 
-  /** Fills that code in again. Otherwise she would tap a second time, and lend twice for one order. */
+  /**
+   * Fills in again a code that the page has lost by loading, unless she has sent it. Otherwise she would tap a second
+   * time, and lend twice for one order.
+   */
   function restoreCode(address) {
-    if (mayHaveLostCode && current && !filling && address.street.value === "") fill(current);
-    mayHaveLostCode = false;
+    const isLost = isFirstLook && !filling && lacksCode(address);
+    isFirstLook = false;
+    if (isLost && current.isSent) {
+      setCurrentCode(null);
+    } else if (isLost && address.street.value === "") {
+      fill(current);
+    }
   }
 
-  function onSubmit(event) {
-    if (current && event.target === findAddress()?.street.form) {
+  /** Whether she has lent for this order, and it would go out without her code. */
+  function lacksCode(address) {
+    if (!current) return false;
+    // A form in steps hides an address that is complete.
+    return address ? codeIn(address.street.value) !== current.code : ["filling", "missing"].includes(status);
+  }
+
+  /** WooCommerce's block checkout orders by a click, and submits no form. */
+  const ORDER_BUTTON = ".wc-block-components-checkout-place-order-button";
+
+  /** Holds back an order that lacks her code, and notes one that has it. */
+  function onOrder(event) {
+    const hasStreet = (form) => controlsIn(form).some((field) => STREETS.includes(partOf(field)));
+    const isOrder = event.type === "submit" ? hasStreet(event.target) : event.target.closest?.(ORDER_BUTTON);
+    if (!isOrder) return;
+
+    // A remembered code, or an answer, may have come since the last look.
+    look();
+    if (!current) return;
+    if (lacksCode(findAddress())) {
+      event.preventDefault();
+      event.stopImmediatePropagation();
+      view?.box.scrollIntoView({ block: "center" });
+    } else {
       current.isSent = true;
       store("sessionStorage", "current", current);
     }
@@ -400,43 +524,65 @@
   function onInput(event) {
     const isTyped = event.isTrusted && event.inputType && event.inputType !== "insertReplacementText";
     const isChosen = event.isTrusted && event.target instanceof HTMLSelectElement;
-    const address = (isTyped || isChosen) && findAddress();
+    if (!isTyped && !isChosen) return;
+
+    restoring.delete(keyOf(event.target));
+    const address = findAddress();
     if (!address || ![...address.fields.values()].includes(event.target)) return;
 
-    if (filling) {
-      stopFilling();
-      say(null);
-    }
+    stopFilling();
     if (event.target === address.street) {
-      setCurrentCode(parseCode(address.street.value));
-      say(null);
+      const code = codeIn(address.street.value) ?? parseCode(address.street.value);
+      if (code !== current?.code) setCurrentCode(code);
     }
+    say(null);
   }
 
   // The trip to Allod and back. Only an answer that has the trip's random state is taken.
+  //
+  // An installed Allod answers in another window, which shares `localStorage` alone. So that has the trip, and
+  // `sessionStorage` has only what she had typed.
 
-  /** The fields beside the address that she may have filled before she left. */
-  function contactFields() {
-    const fields = findAddress()?.street.form?.querySelectorAll("[type=email], [type=tel], textarea") ?? [];
-    return [...fields].filter((field) => (field.name || field.id) && !partOf(field));
+  function keyOf(field) {
+    return `${field.name || field.id} ${field.type === "checkbox" ? field.value : ""}`;
   }
 
-  /** Notes a trip in `storage`, and returns the link that begins it. */
-  function beginTrip(storage, typed) {
+  /** The boxes of the address's form, and what it holds beside that address. Nothing of a card or a password. */
+  function readForm(address) {
+    const own = [address, ...findAddresses().filter(({ street }) => codeIn(street.value))];
+    const isOwn = (field) => own.some(({ fields }) => [...fields.values()].includes(field));
+    const isSecret = (field) => /cc-|card|cvc|cvv|iban|password/i.test(`${autocompleteOf(field)} ${keyOf(field)}`);
+    const others = controlsIn(address.street.form ?? document).filter(
+      (field) => (field.name || field.id) && !view.box.contains(field) && !isOwn(field) && !isSecret(field),
+    );
+
+    const isText = (field) => /^(text|email|tel|textarea|select-one)$/.test(field.type);
+    return {
+      boxes: others.filter((field) => field.type === "checkbox").map((field) => [keyOf(field), field.checked]),
+      typed: others.filter((field) => isText(field) && field.value).map((field) => [keyOf(field), field.value]),
+    };
+  }
+
+  /** Notes a trip, and returns the link that begins it. */
+  function beginTrip() {
     const bytes = crypto.getRandomValues(new Uint8Array(16));
     const state = [...bytes].map((byte) => byte.toString(16).padStart(2, "0")).join("");
-    const isStored = store(storage, "trip", { state, from: location.href, typed });
+    const address = findAddress();
+    const { boxes, typed } = readForm(address);
+
+    const earlier = load("localStorage", "trips") ?? [];
+    const trip = { state, from: location.href, section: address.section, boxes };
+    const isStored = store("localStorage", "trips", [trip, ...earlier].slice(0, TRIPS_MAX));
+    store("sessionStorage", "typed", { state, typed });
     return isStored ? `${SHOP.link}&checkout=${state}` : SHOP.link;
   }
 
   function openApp() {
-    const typed = contactFields().map((field) => [field.name || field.id, field.value]);
-    location.assign(beginTrip("sessionStorage", typed));
+    location.assign(beginTrip());
   }
 
-  /** An installed Allod answers in a new tab, which does not share this tab's `sessionStorage`. */
   function openInstalled(event) {
-    event.currentTarget.href = `web+allod:${beginTrip("localStorage", [])}`;
+    event.currentTarget.href = `web+allod:${beginTrip()}`;
   }
 
   /** Takes an answer out of the URL, keeps it if it is ours, and returns to the page that she left. */
@@ -445,35 +591,36 @@
     const sent = new URLSearchParams(location.hash.slice(1));
     history.replaceState(history.state, "", location.pathname + location.search);
 
-    const isOurs = (storage) => load(storage, "trip")?.state === sent.get("allod");
-    const storage = ["sessionStorage", "localStorage"].find(isOurs);
-    if (!storage) {
+    const trips = load("localStorage", "trips") ?? [];
+    const trip = trips.find(({ state }) => state === sent.get("allod"));
+    if (!trip) {
       if (sent.has("parcel")) say("notOurs");
       return;
     }
 
-    const { from, typed } = load(storage, "trip");
     const value = (name) => sent.get(name) ?? "";
     const code = parseCode(value("parcel"));
-    if (code) forget(storage, "trip");
+    const others = trips.filter((other) => other !== trip);
+    if (code) store("localStorage", "trips", others);
 
+    const kept = load("sessionStorage", "typed");
+    forget("sessionStorage", "typed");
+    const saved = [...trip.boxes, ...(kept?.state === trip.state ? kept.typed : [])];
     const town = Object.fromEntries(["country", "region", "postcode", "city"].map((name) => [name, value(name)]));
-    store("sessionStorage", "answer", { code, town, typed, path: new URL(from).pathname });
-    if (from !== location.href) location.replace(from);
+    store("sessionStorage", "answer", { code, town, saved, section: trip.section, path: new URL(trip.from).pathname });
+    isLeaving = trip.from.split("#")[0] !== location.href;
+    if (trip.from !== location.href) location.replace(trip.from);
   }
+
+  /** Whether the page that she left is being loaded. This one may have the same path, and must not take the answer. */
+  let isLeaving = false;
 
   /** Uses the answer that waits for this page, if there is one. Without a code, she came back to type her address. */
   function useAnswer() {
     const answer = load("sessionStorage", "answer");
-    if (answer?.path !== location.pathname) return;
+    if (isLeaving || answer?.path !== location.pathname) return;
     forget("sessionStorage", "answer");
-
-    const typed = new Map(answer.typed);
-    for (const field of contactFields()) {
-      const value = typed.get(field.name || field.id);
-      if (value && field.value === "") setValue(field, value);
-    }
-    if (answer.code) fill(answer);
+    fill(answer);
   }
 
   // What she sees. Styles are set as properties, which a strict Content-Security-Policy allows.
@@ -601,12 +748,11 @@
   }
 
   function undo() {
-    const address = findAddress();
     stopFilling();
     setCurrentCode(null);
-    if (address) removeCode(address);
+    findAddresses().filter(({ street }) => codeIn(street.value)).forEach(removeCode);
     say("undone");
-    address?.street.focus();
+    findAddress()?.street.focus();
   }
 
   function buildView() {
@@ -615,24 +761,32 @@
     const elsewhere = buildElsewhere();
     const lead = element("p", {}, LINE_STYLE, text("lead"));
     const offer = element("div", {}, {}, button("use", MAIN_BUTTON_STYLE, openApp), lead, elsewhere);
-    const chosen = element("div", {}, {}, button("undo", QUIET_BUTTON_STYLE, undo));
+    const again = button("again", { ...MAIN_BUTTON_STYLE, margin: "0 0.5em 0.5em 0" }, () => fill(current));
+    const retry = element("span", {}, {}, again);
+    const chosen = element("div", {}, {}, retry, button("undo", QUIET_BUTTON_STYLE, undo));
 
     const frame = { margin: "0 0 1em", padding: "1em", border: "1px solid #8888", borderRadius: "8px" };
     const fullRow = { boxSizing: "border-box", width: "100%", gridColumn: "1 / -1" };
     const box = element("div", { id: "allod-checkout" }, { ...frame, ...fullRow }, message, offer, chosen);
-    return { box, message, offer, chosen, elsewhere };
+    return { box, message, offer, chosen, retry, elsewhere };
   }
 
   /** Puts the box into the shop's own place for it, or else above the element that holds the whole address. */
-  function place({ street, fields }) {
+  function place(address) {
     const ownPlace = document.querySelector("[data-allod]");
     if (ownPlace) {
       if (view.box.parentNode !== ownPlace) ownPlace.append(view.box);
       return;
     }
+    if (!address) {
+      if (!isShown(view.box)) (document.querySelector("main") ?? document.body).prepend(view.box);
+      return;
+    }
 
+    const { street, fields } = address;
+    const parts = [...fields.values(), openerOf(street) ?? street];
     let holder = street.parentElement;
-    while (![...fields.values()].every((field) => holder.contains(field))) holder = holder.parentElement;
+    while (!parts.every((part) => holder.contains(part))) holder = holder.parentElement;
     if (holder.matches("tbody, tr")) holder = holder.closest("table");
 
     if (holder === document.body) {
@@ -648,20 +802,23 @@
   }
 
   function render(address) {
-    if (!address) {
+    const isHeldBack = !filling && lacksCode(address);
+    if (!address && !isHeldBack) {
       view?.box.remove();
       return;
     }
     view ??= buildView();
     place(address);
 
-    const code = parseCode(address.street.value);
-    const hasCode = filling !== null || (code !== null && code === current?.code);
-    const mayBeUsed = hasCode && hasGoneBack && current?.isSent;
-    view.offer.hidden = hasCode && !mayBeUsed;
-    view.chosen.hidden = !hasCode;
+    const mayBeUsed = current?.isSent && hasGoneBack && !isHeldBack;
+    view.offer.hidden = Boolean(current) && !mayBeUsed;
+    view.chosen.hidden = !current;
+    view.retry.hidden = !isHeldBack || status === "noCountry";
 
-    const shown = mayBeUsed ? "sentBefore" : (status ?? (hasCode ? "filled" : ""));
+    let shown = status ?? (current ? "filled" : "");
+    if (mayBeUsed) shown = "sentBefore";
+    if (isHeldBack && status !== "noCountry") shown = "missing";
+    if (!isHeldBack && status === "missing") shown = "filled";
     if (view.box.dataset.status !== shown) {
       view.box.dataset.status = shown;
       view.message.textContent = shown && text(shown);
@@ -672,7 +829,7 @@
 
   /** Keeps the browser from sending a street in which she has mistyped a code. */
   function checkStreet(street) {
-    if (STREET_WITH_CODE.test(street.value) && !parseCode(street.value)) {
+    if (STREET_WITH_CODE.test(street.value) && !codeIn(street.value)) {
       street.setCustomValidity(text("mistyped"));
     } else if (street.validationMessage === text("mistyped")) {
       street.setCustomValidity("");
@@ -687,19 +844,21 @@
       status = null;
     }
 
-    const address = findAddress();
-    if (address) {
-      useAnswer();
-      restoreCode(address);
-      checkStreet(address.street);
-
-      const code = STREET_WITH_CODE.test(address.street.value) && parseCode(address.street.value);
-      if (code && code !== current?.code && !filling) {
-        removeCode(address);
-        status = "cleared";
-      }
+    useAnswer();
+    const addresses = findAddresses();
+    if (addresses[0]) {
+      restoreCode(addresses[0]);
+      checkStreet(addresses[0].street);
     }
-    render(address);
+
+    for (const address of addresses) {
+      const code = codeIn(address.street.value);
+      // The filling replaces an old code in the delivery address.
+      if (!code || code === current?.code || (filling && current)) continue;
+      removeCode(address);
+      if (!current) status = "cleared";
+    }
+    render(findAddress());
   }
 
   function start() {
@@ -709,14 +868,14 @@
 
   if (isSameVisit()) {
     current = load("sessionStorage", "current");
-    mayHaveLostCode = !current?.isSent;
   } else {
     setCurrentCode(null);
   }
   receiveAnswer();
   addEventListener("hashchange", receiveAnswer);
   addEventListener("input", onInput, true);
-  addEventListener("submit", onSubmit, true);
+  addEventListener("submit", onOrder, true);
+  addEventListener("click", onOrder, true);
   addEventListener("pageshow", onPageShow);
   if (document.readyState === "loading") {
     addEventListener("DOMContentLoaded", start);

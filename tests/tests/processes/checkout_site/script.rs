@@ -33,14 +33,13 @@ struct Site {
 
 impl Site {
     fn start(world: &World) -> Self {
-        require_tools(&["python3", "npm"]);
+        require_tools(&["python3"]);
         let www = world.directory().join("www");
         fs::create_dir(&www).unwrap();
         for form in fs::read_dir(root().join("tests/checkout/forms")).unwrap() {
             let form = form.unwrap();
             fs::copy(form.path(), www.join(form.file_name())).unwrap();
         }
-        bundle_react(&www);
 
         let mut server = BackgroundCommand::start(
             Command::new("python3")
@@ -130,7 +129,7 @@ fn bundle_react(www: &Path) {
 }
 
 /// A code that the engine has made.
-fn code(number: u8) -> String {
+pub(super) fn code(number: u8) -> String {
     ParcelCode::derive(&[number; 32], GrantId::from_bytes([number; 16])).to_string()
 }
 
@@ -299,6 +298,7 @@ fn beside_a_laptop_she_scans_and_types_and_a_mistyped_code_is_refused() {
 fn a_form_that_react_rebuilds_takes_the_address_and_forgets_the_last_code() {
     let world = World::new(Engine::Sled);
     let site = Site::start(&world);
+    bundle_react(&world.directory().join("www"));
     let browser = &site.browser;
     let sent = |section: &str| {
         let fields = json!(["address_1", "country", "state", "postcode", "city"]);
@@ -350,4 +350,60 @@ fn a_form_that_react_rebuilds_takes_the_address_and_forgets_the_last_code() {
     site.answer(&site.tap(), &code(7), "country=JP&postcode=100&city=Tokyo");
     site.wait_for_status("noCountry");
     assert_eq!(sent("shipping")[0], "");
+}
+
+#[test]
+fn a_form_that_folds_and_reloads_sends_each_order_with_its_own_code_or_not_at_all() {
+    let world = World::new(Engine::Sled);
+    let site = Site::start(&world);
+    let browser = &site.browser;
+    let street = |number| json!(format!("Allod {}", code(number)));
+    let orders = || browser.run_script("return JSON.parse(localStorage.orders ?? '[]')");
+    let send = || {
+        browser.click("#send");
+        orders().as_array().unwrap().last().unwrap().clone()
+    };
+
+    // A returning customer's address is folded, and her answer comes in another window.
+    site.visit("/folding.html");
+    browser.fill("[name=billing_address_1]", "12 rue des Lilas");
+    send();
+    site.visit("/folding.html");
+    let state = site.tap();
+    let _first_window = browser.new_tab();
+    site.answer(&state, &code(1), LYON);
+    site.wait_for_status("filled");
+    assert_eq!(send()["billing_address_1"], street(1));
+
+    // The next order is a gift to Dublin, and her billing address stays as she has typed it.
+    site.visit("/folding.html");
+    site.wait_for_status("cleared");
+    browser.fill("[name=billing_address_1]", "3 rue Neuve");
+    browser.click("#gift");
+    let dublin = "country=IE&region=Co.%20Dublin&postcode=D02%200000&city=Dublin";
+    site.answer(&site.tap(), &code(2), dublin);
+    site.wait_for_status("filled");
+    let gift = send();
+    assert_eq!(gift["billing_address_1"], "3 rue Neuve");
+    assert_eq!(gift["shipping_address_1"], street(2));
+    assert_eq!(gift["shipping_state"], "D");
+
+    // She is asked for a region that Allod lacks.
+    site.visit("/folding.html");
+    site.answer(
+        &site.tap(),
+        &code(3),
+        "country=IE&region=&postcode=T12&city=Cork",
+    );
+    site.wait_for_status("addRegion");
+
+    // The page puts her street back, and the order waits until it has her code again.
+    browser.run_script("document.forms.order.billing_address_1.value = '3 rue Neuve'");
+    browser.click("#send");
+    site.wait_for_status("missing");
+    assert_eq!(orders().as_array().unwrap().len(), 3);
+    browser.click("#allod-again");
+    site.wait_for_status("addRegion");
+    browser.fill("[name=billing_address_1]", &format!("Allod {} 1", code(3)));
+    assert_eq!(send()["billing_address_1"], format!("Allod {} 1", code(3)));
 }
