@@ -670,6 +670,8 @@ EXTRAS = {
     47: Extra((1,), Struct(number=U16, salt=HASH), lambda admission: 1000 <= admission["number"] <= 9999),
     49: Extra((7,), Unit(), lambda _: True),
     55: Extra((5,), U16, lambda days: 1 <= days <= 90),
+    57: Extra((10, 20, 23), U8, lambda _: True),
+    59: Extra((23,), Unit(), lambda _: True),
     51: Extra((5, 14), STRING, lambda number: re.fullmatch(r"[A-Za-z0-9_./-]{1,40}", number) is not None),
 }
 

@@ -12,6 +12,9 @@ use allod_protocol::{
 use crate::{DoneJson, Items, Listing, Time, Word};
 
 operations! {
+    /// Looks for slips in a customer number, before it is given to a customer.
+    GET "/v1/customer-numbers/check" CheckCustomerNumber(number: String) -> NumberCheckJson;
+
     /// Makes a CSV file of the customers that fit and have connected. It is recorded durably before
     /// the answer, and each customer whose values it holds is told. If it leaves a shard out, its
     /// default name says so.
@@ -91,6 +94,15 @@ states! {
 }
 
 json_structs! {
+    /// What speaks against giving a customer this number.
+    pub struct NumberCheckJson {
+        /// The id of the customer who has it already.
+        holder: Option<String>,
+        /// A number of the customer list that differs only by zeros in front, case or punctuation. It
+        /// is absent if the list has the number itself.
+        listed_as: Option<String>,
+    }
+
     /// Who a customer is.
     #[derive(Clone)]
     pub struct CustomerNameJson {
@@ -115,6 +127,8 @@ json_structs! {
     /// One row of the table of customers.
     pub struct ListedCustomerJson {
         who: CustomerNameJson,
+        /// How many web orders lend an address now. Only their parcel codes read those.
+        open_orders?: Option<usize>,
         /// Whether they have connected, and not left.
         connected: bool,
         /// `paired`, `frozen`, `closed` or `restored`, for one who has ever connected.

@@ -19,6 +19,15 @@ operations! {
         to: Option<String>,
     } -> ParcelLabelJson, routing = Routing::Parcel, is_stable = true;
 
+    /// Works like `POST /v1/parcels/{code}` for staff, who may have mistyped a number. For a code that
+    /// has served another order, it gets 409 `parcel-other-order` and asks nobody.
+    POST "/v1/parcels/{code}/typed" ReadTypedParcel[code](order: String) {
+        to: Option<String>,
+        /// The number that was mistyped at an earlier read. `order` takes its place, and the customer
+        /// is told.
+        corrects: Option<String>,
+    } -> ParcelLabelJson, routing = Routing::Parcel;
+
     /// Gives back the loan that has this parcel code, once its order is delivered. Repeating it
     /// changes nothing. A key needs `read:delivery`.
     DELETE "/v1/parcels/{code}" GiveBackParcel[code] -> ParcelGivenBackJson,

@@ -237,6 +237,13 @@ impl PeerJson {
         self.online || self.next_visit.is_some()
     }
 
+    /// Whether the node has tried and failed to reach it, and has not heard from it since.
+    #[must_use]
+    pub fn is_out_of_reach(&self) -> bool {
+        let has_failed = |problem: &ProblemJson| Some(problem.at) >= self.last_seen;
+        !self.is_within_reach() && self.last_problem.as_ref().is_some_and(has_failed)
+    }
+
     /// Its addresses, its relays and the domain that it names.
     #[must_use]
     pub fn hosts(&self) -> Vec<String> {

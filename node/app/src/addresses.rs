@@ -89,6 +89,12 @@ async fn set_address(api: Api, request: SetAddress) -> Reply<WrittenJson> {
     if !address.missing().is_empty() {
         return Err(bad_parameter("lines", "lacks one that the post needs"));
     }
+    if address.has_wrong_postcode() {
+        return Err(bad_parameter(
+            "lines",
+            "has a postcode that its country can't have",
+        ));
+    }
 
     let mut beside = Vec::new();
     for (field, text) in [("label", &request.label), ("recipient", &request.recipient)] {

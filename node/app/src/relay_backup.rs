@@ -349,10 +349,16 @@ pub async fn renew_forever(api: Api) {
 pub async fn catch_up(api: &Api) {
     let shown = relay_backup(api.clone(), ShowRelayBackup::new()).await;
     if shown.is_ok_and(|shown| shown.state == RelayBackupState::Behind) {
-        let work = api.state::<RenewalState>();
-        let _guard = work.lock.lock().await;
-        let _ = renew_all(api).await;
+        renew_now(api).await;
     }
+}
+
+/// Uploads at once what has changed, also at a relay that has not answered yet. A failure is left to
+/// [`renew_forever`].
+pub async fn renew_now(api: &Api) {
+    let work = api.state::<RenewalState>();
+    let _guard = work.lock.lock().await;
+    let _ = renew_all(api).await;
 }
 
 /// Renews the backup at each relay where that is due, and deletes the backups that are no longer

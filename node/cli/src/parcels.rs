@@ -1,6 +1,6 @@
 //! The `parcel` command, which turns the parcel code of a web shop's order into a label.
 
-use allod_api::{GiveBackParcel, ReadParcel};
+use allod_api::{GiveBackParcel, ReadParcel, ReadTypedParcel};
 use allod_messages::plain;
 use allod_protocol::step::command::Recipient;
 use clap::Args;
@@ -17,7 +17,9 @@ pub struct ParcelArgs {
     order: Option<String>,
     #[arg(long = "for", value_name = "RECIPIENT")]
     recipient: Option<String>,
-    #[arg(long, conflicts_with_all = ["order", "recipient"])]
+    #[arg(long, value_name = "NUMBER")]
+    corrects: Option<String>,
+    #[arg(long, conflicts_with_all = ["order", "recipient", "corrects"])]
     give_back: bool,
 }
 
@@ -28,8 +30,14 @@ pub async fn parcel(session: &Session, args: ParcelArgs) -> CliResult {
         return give_back(session, &args.code).await;
     };
 
-    let request = ReadParcel::new(&args.code, &order).to(args.recipient.as_deref());
-    let parcel = session.call_or_print_json(request).await?;
+    let to = args.recipient.as_deref();
+    let parcel = if args.corrects.is_some() {
+        let request = ReadTypedParcel::new(&args.code, &order).corrects(args.corrects);
+        session.call_or_print_json(request.to(to)).await?
+    } else {
+        let request = ReadParcel::new(&args.code, &order);
+        session.call_or_print_json(request.to(to)).await?
+    };
     print_lines(&parcel.address.label)?;
 
     if let Some(phone) = parcel.text("phone") {

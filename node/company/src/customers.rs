@@ -4,6 +4,7 @@ mod downloads;
 mod lent_name;
 mod merge;
 mod names;
+mod numbers;
 mod queue;
 pub mod roster;
 pub(crate) mod routes;

@@ -23,7 +23,9 @@ use allod_protocol::{
         schema::Schema,
         value::Type,
     },
+    peer::subject,
     peer::subject::RejectSelfChosenName,
+    step::command::RecordSubject,
     step::command::{self, DeliveryStatus, Input, SetItem},
 };
 use axum::http::HeaderMap;
@@ -69,6 +71,10 @@ pub async fn give_invoice(
             .await?;
     }
 
+    if let Some(preceding) = &invoice.preceding_invoice {
+        reject_other_customers(api, peer.clone(), preceding).await?;
+    }
+
     let record = parse_record_path(&format!("{INVOICE_KIND}/{}", invoice.id()))?;
     let locks = api.state::<InvoiceNumberLocks>();
     let _guard = locks.for_record(&record).lock().await;
@@ -108,6 +114,28 @@ pub async fn give_invoice(
     }
 
     send_gift(api, peer, items).await
+}
+
+/// Refuses to correct or credit an invoice that another customer has got. One that Allod has not sent
+/// may be anybody's.
+async fn reject_other_customers(api: &Api, peer: PeerLookup, number: &str) -> Reply<()> {
+    let preceding = Invoice {
+        number: number.to_owned(),
+        ..Invoice::default()
+    };
+    let record = parse_record_path(&format!("{INVOICE_KIND}/{}", preceding.id()))?;
+    let customer = api.output(command::Peer { name: peer }).await?.id;
+
+    match api
+        .step(move |tx| Ok(subject::load_subject(tx, &record)?))
+        .await?
+    {
+        RecordSubject::Peer(other) if other != customer => {
+            let number = preceding.number;
+            Err(NodeRefusal::InvoiceOfOther { number }.into())
+        }
+        _ => Ok(()),
+    }
 }
 
 /// Stores these fields and gives them to a customer. Returns how far their delivery has come.

@@ -7,14 +7,14 @@ use std::time::Duration;
 
 use allod_api::{
     CountParcelLoans, GiveBackParcel, ParcelGivenBackJson, ParcelLabelJson, ParcelLoansJson,
-    ParcelsJson, ReadParcel, ShowParcels, Time,
+    ParcelsJson, ReadParcel, ReadTypedParcel, ShowParcels, Time,
 };
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::relay::client_pool::Collection;
 use allod_protocol::{
     model::{parcel_code::ParcelCode, refusal::Refusal},
     sharing::parcels::{HasOrders, parse_order_number},
-    step::command::{self, ParcelOutcome, ParcelView},
+    step::command::{self, IfOtherOrder, ParcelOutcome, ParcelView},
 };
 use allod_text::json;
 use tokio::time::{Instant, sleep};
@@ -34,6 +34,7 @@ pub fn routes() -> Routes {
         "parcels",
         [
             read_parcel,
+            read_typed_parcel,
             give_back_parcel,
             show_parcels,
             count_parcel_loans
@@ -43,12 +44,30 @@ pub fn routes() -> Routes {
 
 /// Reads the label of an order, or has its customer asked.
 pub async fn read_parcel(api: Api, request: ReadParcel) -> Reply<ParcelLabelJson> {
+    read_label(api, request, IfOtherOrder::Ask).await
+}
+
+/// Reads the label of an order whose number staff have typed, or corrects that number.
+async fn read_typed_parcel(api: Api, request: ReadTypedParcel) -> Reply<ParcelLabelJson> {
+    let if_other = request
+        .corrects
+        .map_or(IfOtherOrder::Refuse, IfOtherOrder::Correct);
+    let read = ReadParcel::new(request.code, request.order).to(request.to);
+    read_label(api, read, if_other).await
+}
+
+async fn read_label(
+    api: Api,
+    request: ReadParcel,
+    if_other: IfOtherOrder,
+) -> Reply<ParcelLabelJson> {
     let order = parse_order_number(&request.order)?.to_owned();
     let code = await_loan(&api, &request.code).await?;
 
     let read = command::ReadParcel {
         code,
         order: order.clone(),
+        if_other,
         recipient: request.to,
     };
     match api.output(read).await? {

@@ -34,6 +34,7 @@ allod_protocol::refusals! {
     HomeNewer { version: Number } = "node-home-newer", Failed;
     HomeOlder { } = "node-home-older", Failed;
     HomeIo { path: Text, detail: Text } = "node-home-io", Failed;
+    HomeOnUnusableDisk { home: Text } = "node-home-unusable-disk", Failed;
     HomeReadOnly { home: Text } = "node-home-read-only", Failed;
     /// A read-only home could not be copied to a place where it can be opened.
     RescueFailed { detail: Text } = "node-rescue-failed", Failed;
@@ -433,6 +434,7 @@ allod_protocol::refusals! {
     MirrorNotEmptied { fault: Text, sqlstate: Text } = "node-mirror-not-emptied", Conflict;
 
     DocumentsNotJoined { } = "node-documents-not-joined", Invalid;
+    InvoiceOfOther { number: Text } = "node-invoice-of-other", Conflict;
     InvoiceExists { number: Text } = "node-invoice-exists", Conflict;
 
     // The originals of documents and answers.

@@ -120,14 +120,25 @@ impl Unfinished {
         // run.
         check_socket_path(&dir.join(SOCKET))?;
 
+        let unusable_disk = || NodeRefusal::HomeOnUnusableDisk {
+            home: display_path(dir),
+        };
         let existed_before = dir.exists();
         create_directory(dir).with_path(dir)?;
         home::require_owned(dir)?;
         if list_entries(dir).with_path(dir)?.is_empty() {
             // Somebody may have created the empty directory beforehand, with other permissions.
             make_directory_private(dir).with_path(dir)?;
+            if allod_platform::file::shared(dir).is_some() {
+                return Err(unusable_disk().into());
+            }
         }
-        Self::lock_and_mark(dir, existed_before)
+
+        let unfinished = Self::lock_and_mark(dir, existed_before)?;
+        if !allod_platform::local_socket::can_bind(&dir.join(SOCKET)) {
+            return Err(unusable_disk().into());
+        }
+        Ok(unfinished)
     }
 
     /// Locks and marks a directory that was free a moment ago.

@@ -16,6 +16,8 @@ page-label-invoice-file = Original file
 page-label-invoice-file_name = File name
 node-invoice-exists = You already have an invoice numbered { $number }. Nothing was changed or sent.
     .try = use the next free number; to correct an invoice, name it as the preceding one
+node-invoice-of-other = Invoice { $number } went to another customer. Nothing was changed or sent.
+    .try = check the number of the invoice that you want to correct or credit
 
 # What a person does from a company's screen.
 

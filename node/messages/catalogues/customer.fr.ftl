@@ -16,6 +16,8 @@ page-label-invoice-file = Fichier d’origine
 page-label-invoice-file_name = Nom du fichier
 node-invoice-exists = Vous avez déjà une facture { $number }. Rien n’a changé, et rien n’a été envoyé.
     .try = prenez le prochain numéro libre ; pour corriger une facture, indiquez-la comme facture précédente
+node-invoice-of-other = La facture { $number } est celle d’un autre client. Rien n’a changé, et rien n’a été envoyé.
+    .try = vérifiez le numéro de la facture à corriger ou à créditer
 
 # Ce qu’une personne fait depuis l’écran d’une entreprise.
 

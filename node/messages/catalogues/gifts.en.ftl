@@ -80,6 +80,7 @@ page-gifts-refused = { $bills ->
  }
 invoices-to-pay = { $amount } to pay
 invoices-owed = { $amount } owed to you
+invoices-credit-note = Credit note of { $amount }
 invoices-replaced = Replaced
 invoices-not-accepted = Not accepted yet
 invoices-none = Bills that shops send you appear here.

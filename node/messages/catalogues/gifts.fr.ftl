@@ -80,6 +80,7 @@ page-gifts-refused = { $bills ->
  }
 invoices-to-pay = { $amount } à payer
 invoices-owed = { $amount } en votre faveur
+invoices-credit-note = Avoir de { $amount }
 invoices-replaced = Remplacée
 invoices-not-accepted = Pas encore acceptée
 invoices-none = Les factures que vous envoient les commerces s’affichent ici.

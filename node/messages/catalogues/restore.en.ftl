@@ -34,6 +34,7 @@ restore-resume-all = Resume all
 restore-resumed = You’ve chosen to resume your loans.
 restore-waiting = Waiting
 restore-unreached = { $peer } hasn’t been reached since your restore. Your loans go on once Allod reaches it and it confirms it’s you.
+restore-not-yet = You can’t lend to { $peer } yet
 restore-message-held = They restored a backup. It’s sent to their new device once that’s confirmed.
 restore-again = Start again
 restore-again-title = Remove your data and start again?

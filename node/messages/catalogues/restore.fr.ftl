@@ -34,6 +34,7 @@ restore-resume-all = Tout relancer
 restore-resumed = Vous avez choisi de relancer vos prêts.
 restore-waiting = En attente
 restore-unreached = { $peer } n’a pas répondu depuis votre restauration. Vos prêts attendent qu’Allod joigne cette entreprise et qu’elle confirme que c’est vous.
+restore-not-yet = Vous ne pouvez pas encore prêter à { $peer }
 restore-message-held = Une sauvegarde a été restaurée. Il partira vers son nouvel appareil une fois cela confirmé.
 restore-again = Repartir de zéro
 restore-again-title = Retirer vos données et repartir de zéro ?

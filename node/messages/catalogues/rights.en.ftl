@@ -2,6 +2,8 @@
 
 not-a-company = { $peer } isn’t a company, and you can only send these requests to companies.
     .try = allod peer list
+right-is-open = You’ve sent { $peer } this request already, as { $id }, and it hasn’t replied yet. Nothing was sent.
+    .try = allod letter show { $id }
 cannot-extend = You can only extend a deadline once, only during the first month, and not for a contract or a purchase.
     .try = allod letter show { $id }
 needs-ground = You must say why you’re refusing, only doing part of it, or need more time.

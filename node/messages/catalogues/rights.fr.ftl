@@ -2,6 +2,8 @@
 
 not-a-company = { $peer } n’est pas une entreprise, et ces demandes ne s’adressent qu’aux entreprises.
     .try = allod peer list
+right-is-open = Vous avez déjà envoyé cette demande à { $peer }, sous { $id }, et sa réponse n’est pas arrivée. Rien n’a été envoyé.
+    .try = allod letter show { $id }
 cannot-extend = Le délai ne peut être prolongé qu’une fois, pendant le premier mois, et jamais pour un contrat ou un achat.
     .try = allod letter show { $id }
 needs-ground = Vous devez dire pourquoi vous refusez, ne faites qu’une partie ou prenez plus de temps.

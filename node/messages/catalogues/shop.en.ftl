@@ -17,8 +17,8 @@ page-first-name-shop = What is your company called?
 page-first-name-where-shop = As it appears on your sign and invoices. Customers see it when they connect.
 page-first-check-right-shop = <span class="done">All three are correct.</span> Keep the paper with the company’s most important documents.
 page-restart-what-shop = Otherwise, customers can’t reach you until you enter your passphrase, and what they change or take back has to wait.
-page-locked-lead-shop = Customers can’t reach you until you unlock it.
-page-notice-locked-shop = Customers can’t reach you until you unlock it.
+page-locked-lead-shop = Until you unlock it, what customers lend or take back waits at your relay, if you have one.
+page-notice-locked-shop = Until you unlock it, what customers lend or take back has to wait.
 page-trouble-away-shop = The customer can’t be reached right now
 
 page-settings-reached = yes, last on { $at }

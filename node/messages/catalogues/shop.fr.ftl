@@ -17,8 +17,8 @@ page-first-name-shop = Comment s’appelle votre entreprise ?
 page-first-name-where-shop = Comme sur votre enseigne et vos factures. Vos clients le voient quand ils se relient à vous.
 page-first-check-right-shop = <span class="done">Les trois sont justes.</span> Rangez le papier avec les documents importants de l’entreprise.
 page-restart-what-shop = Sinon, les clients ne peuvent pas vous joindre avant la saisie de votre phrase de passe, et ce qu’ils modifient ou reprennent attend.
-page-locked-lead-shop = Les clients ne peuvent pas vous joindre avant son déverrouillage.
-page-notice-locked-shop = Vos clients ne peuvent pas vous joindre tant que vous ne le déverrouillez pas.
+page-locked-lead-shop = Avant son déverrouillage, ce que vos clients prêtent ou reprennent attend à votre relais, si vous en avez un.
+page-notice-locked-shop = Avant son déverrouillage, ce que vos clients prêtent ou reprennent doit attendre.
 page-trouble-away-shop = Ce client n’est pas joignable pour le moment
 
 page-settings-reached = oui, la dernière fois le { $at }

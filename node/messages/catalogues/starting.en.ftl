@@ -41,6 +41,8 @@ cli-stop-unproved = The program that’s using your data (process { $process }) 
 
 node-home-read-only = The disk that holds { $home } is read-only, so Allod can’t run. This often means that the disk is failing.
     .try = save your data to another disk with allod backup create FILE; then repair the disk and restart the computer, or use allod backup restore FILE on another one
+node-home-unusable-disk = The disk that holds { $home } can’t keep a private folder with a socket, as FAT and exFAT can’t. Allod couldn’t run there.
+    .try = choose a folder on your computer’s own disk, with --home
 rescue-begins = The disk that holds your data is read-only, so Allod is reading a temporary copy.
 rescue-wrong-passphrase = That isn’t the right passphrase.
     .try = again; or copy Allod’s whole folder to another disk, use only that copy from now on, and give your 24 words to allod --home FOLDER passphrase --from-phrase

@@ -41,6 +41,8 @@ cli-stop-unproved = Le programme qui utilise vos données (processus { $process 
 
 node-home-read-only = Le disque qui contient { $home } est en lecture seule, et Allod ne peut pas y fonctionner. C’est souvent le signe d’un disque défaillant.
     .try = sauvegarder vos données sur un autre disque avec allod backup create FICHIER ; puis réparer le disque et redémarrer l’ordinateur, ou utiliser allod backup restore FICHIER sur un autre
+node-home-unusable-disk = Le disque qui contient { $home } ne peut pas garder un dossier privé avec un socket, comme FAT et exFAT. Allod ne pourrait pas y fonctionner.
+    .try = choisissez un dossier sur le disque de votre ordinateur, avec --home
 rescue-begins = Le disque qui contient vos données est en lecture seule : Allod lit une copie temporaire.
 rescue-wrong-passphrase = Ce n’est pas la bonne phrase de passe.
     .try = de nouveau ; ou copier tout le dossier d’Allod sur un autre disque, ne plus utiliser que cette copie, et donner vos 24 mots à allod --home DOSSIER passphrase --from-phrase

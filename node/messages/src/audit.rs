@@ -7,12 +7,13 @@ use crate::{Lang, Messages};
 
 /// The invoices, records or operations that a line of the audit log is about, in words. Returns
 /// `None` unless the line records something given, changed or refused. An operation without a
-/// message, and a screen, keep the names that the program has for them.
+/// message keeps the name that the program has for it.
 #[must_use]
 pub fn subjects(lang: Lang, line: &AuditJson) -> Option<Vec<String>> {
     let messages = Messages::of(lang);
     let describe = |subject: &String| match subject.split_once('/') {
         Some((allod_api::INVOICE_KIND, number)) => messages.text(msg!("audit-invoice", number)),
+        Some((method, route)) if method.ends_with(' ') => messages.text(screen_id(route)),
         _ => messages
             .find(&operation_id(subject))
             .unwrap_or_else(|| subject.clone()),
@@ -34,6 +35,20 @@ pub fn recipients(lang: Lang, line: &AuditJson) -> Option<String> {
     }
     let names = line.recipients.join(", ");
     Some(Messages::of(lang).text(msg!("audit-to", names = &names)))
+}
+
+/// The id of the name of the part of the page that has this route.
+fn screen_id(route: &str) -> &'static str {
+    match route.split('/').next().unwrap_or_default() {
+        "settings" | "staff" | "audit" => "page-place-settings",
+        "customers" | "customer-list" | "downloads" => "page-place-customers",
+        "counter" | "parcel" | "code" | "connect" => "audit-screen-counter",
+        "messages" => "threads-place",
+        "requests" => "label-requests",
+        "shop" => "label-offers",
+        "import" => "label-import",
+        _ => "audit-screen-other",
+    }
 }
 
 /// The id of the words for an operation.

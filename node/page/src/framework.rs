@@ -106,7 +106,7 @@ struct PageState {
     screen_state: Mutex<Extensions>,
     overview: overview::Cache,
     /// Wakes the open screens when the node is locked.
-    lock_signal: watch::Sender<()>,
+    refresh_signal: watch::Sender<()>,
 }
 
 impl Page {
@@ -125,7 +125,7 @@ impl Page {
             is_company: AtomicBool::default(),
             screen_state: Mutex::default(),
             overview: overview::Cache::default(),
-            lock_signal: watch::Sender::default(),
+            refresh_signal: watch::Sender::default(),
         }))
     }
 
@@ -151,6 +151,7 @@ impl Page {
         // As one service, the screens share this layer. The span needs their routes, so it can't.
         Router::new()
             .fallback_service(screens)
+            .layer(from_fn_with_state(self.clone(), refresh_after_form))
             .layer(from_fn_with_state(self.clone(), with_page_locale))
     }
 
@@ -160,7 +161,7 @@ impl Page {
         locked(&self.0.screen_state).clear();
         self.host().clear_session_state();
         *self.0.overview.lock().await = None;
-        self.0.lock_signal.send_replace(());
+        self.0.refresh_signal.send_replace(());
     }
 
     /// The program that serves this page.
@@ -213,6 +214,17 @@ async fn trace_request(request: Request, next: Next) -> Response {
     let route = request.extensions().get().map(MatchedPath::as_str);
     let span = RequestSpan::new(Server::Page, request.method(), route);
     span.answer(next.run(request)).await
+}
+
+/// Has all open screens refresh after a form, since not every change makes an event of the node.
+async fn refresh_after_form(State(page): State<Page>, request: Request, next: Next) -> Response {
+    let is_form = !request.method().is_safe()
+        && !request.headers().contains_key(context::AUTO_REFRESH_HEADER);
+    let response = next.run(request).await;
+    if is_form {
+        page.0.refresh_signal.send_replace(());
+    }
+    response
 }
 
 async fn with_page_locale(State(page): State<Page>, request: Request, next: Next) -> Response {

@@ -41,9 +41,14 @@ pub fn is_past_due(invoice: &InvoiceJson) -> bool {
 pub fn render_title(invoice: &InvoiceJson) -> Html {
     let left = format_amount(invoice, invoice.left.as_deref());
     let total = format_amount(invoice, invoice.total.as_deref());
+    let is_credit_note = invoice
+        .total
+        .as_ref()
+        .is_some_and(|total| total.starts_with('-'));
     match (invoice.state, left, total) {
         (InvoiceState::Due, Some(amount), _) => say(msg!("invoices-to-pay", amount)),
         (InvoiceState::Credit, Some(amount), _) => say(msg!("invoices-owed", amount)),
+        (_, _, Some(amount)) if is_credit_note => say(msg!("invoices-credit-note", amount)),
         (_, _, Some(amount)) => html! { (amount) },
         (_, _, None) => say("documents-tag-no-amount"),
     }

@@ -2,7 +2,10 @@
 
 use allod_api::{GrantJson, HeldValueJson, ListHeldValues, PeerJson, Url};
 use allod_messages::fields::group_fields;
-use allod_protocol::{model::sorting::CompactSort, step::command::GrantState};
+use allod_protocol::{
+    model::sorting::CompactSort,
+    step::command::{GrantState, Mode},
+};
 use allod_text::time_text;
 use maud::{Html, ToHtml, html};
 
@@ -57,6 +60,10 @@ fn open_row(order: &GrantJson, held: &[HeldValueJson]) -> Row {
         .line(describe_use(order));
     if order.state == GrantState::Suspended {
         row = row.tag(Tone::Ask, "page-company-is-paused");
+    }
+    if order.mode == Mode::Follow {
+        let form = Url::new("/address").with_param("record", order.address_record());
+        row = row.line(link_to(form, "order-correct"));
     }
     row.action(row_link(take_back, "page-take-back", render_code(order)))
 }

@@ -112,6 +112,19 @@ fn describe_wait(peer: &PeerJson) -> Option<Html> {
         .map(|objection| peers::describe_doubt(peer, objection))
 }
 
+/// Says what a relationship that was restored waits for. `None` if that is her own decision to resume.
+pub async fn describe_wait_at(
+    context: &PageContext,
+    peer: &PeerJson,
+) -> Result<Option<Html>, PageError> {
+    let undecided = PausedLoans::load(context).await?.undecided;
+    if undecided.iter().any(|holding| holding.peer == peer.peer) {
+        return Ok(None);
+    }
+    let unreached = || say_about("restore-unreached", &peer.peer);
+    Ok(Some(describe_wait(peer).unwrap_or_else(unreached)))
+}
+
 /// Whether she has resumed her loans to this peer, which has not been reached since the restore.
 pub async fn is_unreached(context: &PageContext, peer: &PeerJson) -> Result<bool, PageError> {
     if peer.state != PeerState::Restored {

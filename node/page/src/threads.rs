@@ -121,7 +121,7 @@ fn thread_item(reader: &NewsContext, thread: &ThreadJson) -> NewsItem {
     let thread_path = path(&thread.id);
     let line = html! { (say("threads-wrote")) " · " (time_element(&locale(), thread.at)) };
 
-    NewsItem::new(Rank::Waits, bdi(&thread.peer), &thread_path, line)
+    NewsItem::new(Rank::Waits, render_peer_name(thread), &thread_path, line)
         .sent_by(&thread.peer)
         .icon(Icon::Message)
         .action(&thread_path, "threads-read")
@@ -264,7 +264,7 @@ fn thread_header(
     thread: &MessagesJson,
     names: &CustomerNames,
 ) -> PageHeader {
-    let name = &peer.peer;
+    let name = &petname_text(peer);
     let peer_path = if context.is_company() {
         customer_path(&peer.id)
     } else {
@@ -304,7 +304,7 @@ fn render_send_form(context: &PageContext, peer: &PeerJson, text: &str) -> Html 
 }
 
 fn message_row(peer: &PeerJson, message: &MessageJson, sites: &KnownSites) -> Row {
-    let name = &peer.peer;
+    let name = &petname_text(peer);
     let lines = message.text.lines().filter(|line| !line.trim().is_empty());
     let text = html! { @for (place, line) in lines.enumerate() { @if place > 0 { br; } (sites.render(line)) } };
     let time = time_element(&locale(), message.at);

@@ -5,24 +5,27 @@ use allod_messages::{bills::transfer_fields, insights::figures::parse_number};
 use maud::{Html, ToHtml, html};
 
 use crate::{
-    framework::{bdi, parts::*},
+    framework::{PageContext, bdi, parts::*},
     pairing::render_svg,
 };
 
-/// Renders each value that a bank's form asks for, and the code that a banking app scans.
-pub fn render(transfer: &TransferJson) -> Html {
+/// Renders each value that a bank's form asks for, and the code that a banking app scans. A phone
+/// can't scan its own screen, so it gets none.
+pub fn render(context: &PageContext, transfer: &TransferJson) -> Html {
     let locale = locale();
     let amount = locale.money(parse_number(&transfer.amount), &transfer.currency);
+    let typed_amount = transfer.amount.replace('.', lang().pick(".", ","));
     let list = html! {
-        (fact("documents-transfer-payee", bdi(&transfer.payee)))
+        (fact("documents-transfer-payee", render_copyable(&say_text("documents-transfer-payee"), &transfer.payee, &transfer.payee)))
         @for field in transfer_fields(transfer, &locale) {
             (fact(bdi(&field.label), render_copyable(&field.label, &field.printed, &field.value)))
         }
-        (fact("documents-label-amount", bdi(&amount)))
+        (fact("documents-label-amount", render_copyable(&say_text("documents-label-amount"), &amount, &typed_amount)))
     };
 
     let mut card = Card::new("documents-transfer").id("pay").part(facts(list));
     if let Some(text) = &transfer.epc_code
+        && !context.is_phone()
         && let Ok(code) = allod_qr::Code::with_medium_correction(text)
     {
         card = card.padded(html! {

@@ -90,7 +90,7 @@ export function device(onChange) {
     calls: { subscribe, keep_subscriptions: keepSubscriptions, announce, permission: () => permission },
     describe: () => ({
       is_installed: wasInstalled || navigator.standalone === true || matchMedia("(display-mode: standalone)").matches,
-      is_iphone_app: navigator.standalone === true,
+      is_iphone_app: navigator.standalone === true && navigator.maxTouchPoints > 0,
       can_install: Boolean(installer),
       permission: canNotify ? Notification.permission : "unsupported"
     })

@@ -81,8 +81,8 @@ export function earlySheet(web, notes, isFromCheckout) {
 
   return {
     engineWeb: sharingWeb(),
-    draw: (code, region, isFirstVisit) =>
-      loaded.then(() => draw(sharingWeb(), code, navigator.language, region, isFirstVisit)).then(show, () => {}),
+    draw: (code, ...browser) =>
+      loaded.then(() => draw(sharingWeb(), code, navigator.language, ...browser)).then(show, () => {}),
     handOver,
     wasDeclined: () => wasDeclined,
     close

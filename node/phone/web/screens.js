@@ -4,6 +4,40 @@
 // the address bar never changes, and the content policy forbids sending any form.
 
 const REDIRECTS_MAX = 10;
+// The fields in which she answers a request.
+const ANSWERS = ".asked :is(input:not([type=hidden]), select)";
+
+const isBox = (control) => ["checkbox", "radio"].includes(control.type);
+const keyOf = (control) => `${control.name} ${isBox(control) ? control.value : ""}`;
+const codeOf = (path) => new URL(path ?? "/", location.origin).searchParams.get("text");
+
+// Keeps what she has typed for a code's request until the next screen, since a phone may reload the tab at any time.
+function saveDraft() {
+  const valueOf = (control) => [keyOf(control), isBox(control) ? control.checked : control.value];
+  const values = [...document.querySelectorAll(ANSWERS)].map(valueOf);
+  const code = codeOf(history.state?.path);
+  if (code && values.length) sessionStorage.draft = JSON.stringify({ code, values });
+}
+
+// Fills that draft into the screen at `path` if it is for the same code, and otherwise forgets it.
+function restoreDraft(path) {
+  const draft = JSON.parse(sessionStorage.draft ?? "null");
+  if (!draft || draft.code !== codeOf(path)) return sessionStorage.removeItem("draft");
+
+  const values = new Map(draft.values);
+  for (const control of document.querySelectorAll(ANSWERS)) {
+    if (values.has(keyOf(control))) control[isBox(control) ? "checked" : "value"] = values.get(keyOf(control));
+  }
+}
+
+// A browser may deny that storage.
+function ifAllowed(action) {
+  try {
+    action();
+  } catch {
+    // She types it again.
+  }
+}
 
 // `request` answers a request with its status, headers and body. Gives the functions that the shell needs.
 export function screens(request) {
@@ -83,6 +117,7 @@ export function screens(request) {
     document.body.className = page.body.className;
     const parts = [...page.body.children];
     if (!handOver(parts)) replaceScreen(parts);
+    ifAllowed(() => restoreDraft(isPost ? null : here.href));
     reveal(here.hash);
     document.querySelector("[autofocus]")?.scrollIntoView({ block: "center" });
     enhance({
@@ -112,7 +147,9 @@ export function screens(request) {
     const [form, button] = [event.target, event.submitter];
     // A form that Enter must not send begins with a button that has the method "dialog".
     if (posts || button?.getAttribute("formmethod") === "dialog") return;
-    const fields = new FormData(form, button);
+    // Safari before 16.4 ignores a button that is passed to `FormData`, and a no would then read as a yes.
+    const fields = new FormData(form);
+    if (button?.name) fields.append(button.name, button.value);
     const here = new URL(history.state?.path ?? "/", location.origin);
     const url = new URL(button?.getAttribute("formaction") ?? form.getAttribute("action") ?? here, here);
     if (form.getAttribute("method") !== "post") {
@@ -124,6 +161,7 @@ export function screens(request) {
     const step = form.closest("[data-once]") ? "replaceState" : "pushState";
     go(url, { method: "POST", body: hasFiles ? fields : new URLSearchParams(fields) }, step);
   });
+  document.addEventListener("input", () => ifAllowed(saveDraft));
   addEventListener("popstate", ({ state }) => state?.path && go(state.path, {}, "replaceState"));
 
   return {

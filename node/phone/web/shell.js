@@ -14,12 +14,17 @@ const RELOAD_EVERY = 60000;
 const LINK_WITHIN = 1000;
 // No code is longer. The rest of a longer link is dropped.
 const LINK_MAX = 4096;
+// The browsers inside other apps: Android's web view, and those that name their app. Such an app may clear its storage
+// at any time, and she can't return there to take a loan back.
+const IN_OTHER_APP = /; wv\)|FBAN|FBAV|FB_IAB|Instagram|LinkedInApp|Snapchat|musical_ly|MicroMessenger|\bLine\//;
 
 const notes = document.querySelector("main.shell");
 const ended = new AbortController();
 let [page, early, isLasting, reader] = [null, null, false, null];
 const web = { http, sleep, host: location.hostname };
 const region = /^[a-z]+(?:-[a-z]{4})?-([a-z]{2})\b/i.exec(navigator.language)?.[1] ?? "";
+// Safari on a Mac has `standalone` too.
+const isIphoneTab = navigator.standalone === false && navigator.maxTouchPoints > 0;
 const phone = device(() => page?.look());
 // A reload and the history keep what led to this tab. An address that is typed, or the app's icon, begins anew.
 const isNewVisit = performance.getEntriesByType("navigation")[0]?.type === "navigate";
@@ -45,7 +50,7 @@ function end(id, detail) {
   page?.close();
   for (const note of notes.querySelectorAll("p")) note.hidden = note.id !== id;
   Object.assign(notes.querySelector("#detail"), { hidden: !detail, textContent: detail });
-  notes.querySelector("#again").hidden = id === "lacking" || id === "shared-address";
+  notes.querySelector("#again").hidden = ["lacking", "shared-address", "in-other-app"].includes(id);
   Object.assign(document.body, { className: "sheet bare", ariaBusy: null }).replaceChildren(notes);
 }
 
@@ -140,7 +145,8 @@ async function main() {
   document.documentElement.lang = navigator.language.startsWith("fr") ? "fr" : "en";
   notes.querySelector("#again").onclick = () => location.reload();
   // Somebody who comes from a shop's checkout can go back to it, also if the app never starts.
-  const isFromCheckout = location.hash.includes("&checkout=");
+  // An installed app opens in a window of its own, which has no way back.
+  const isFromCheckout = location.hash.includes("&checkout=") && history.length > 1;
   Object.assign(notes.querySelector("#back"), { hidden: !isFromCheckout, onclick: () => history.back() });
   // A page that the browser has kept for its Back button may have lost the database to another tab.
   addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
@@ -155,7 +161,9 @@ async function main() {
   navigator.locks.request("allod", { steal: true }, () => new Promise(() => {})).catch(() => end("elsewhere"));
   const home = await open().catch(() => end("no-storage"));
   if (!home) return;
-  early?.draw(codeInAddress(), region, home.keys.length === 0);
+  const isFirstVisit = home.keys.length === 0;
+  if (isFirstVisit && IN_OTHER_APP.test(navigator.userAgent)) return end("in-other-app");
+  early?.draw(codeInAddress(), region, isFirstVisit, isIphoneTab);
   await Promise.all([loaded, home.reserve()]);
   if (ended.signal.aborted) return;
   isLasting = await navigator.storage?.persisted?.().catch(() => false);
@@ -179,9 +187,8 @@ async function main() {
     },
     space: home.space,
     describe: () => {
-      const [host, is_iphone_tab] = [location.hostname, navigator.standalone === false];
-      const tab = { is_lasting: Boolean(isLasting), is_iphone_tab, is_opened_by_code: isOpenedByCode };
-      return JSON.stringify({ ...phone.describe(), ...tab, host, region });
+      const tab = { is_lasting: Boolean(isLasting), is_iphone_tab: isIphoneTab, is_opened_by_code: isOpenedByCode };
+      return JSON.stringify({ ...phone.describe(), ...tab, host: location.hostname, region });
     },
     news: () => setTimeout(() => page?.look()),
     stopped: () => end("crashed")

@@ -13,6 +13,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
+/// Whether a socket can be made at this free path. It leaves none behind.
+pub use self::system::can_bind;
 /// Connects to the socket at this path. The error is `WouldBlock` while the listener's backlog is
 /// full.
 pub use self::system::connect;

@@ -155,6 +155,26 @@ impl Address {
             .collect()
     }
 
+    /// Whether its postcode has none of the shapes that are known for its country.
+    #[must_use]
+    pub fn has_wrong_postcode(&self) -> bool {
+        let (typed, Some(country)) = (self.get(Line::Postcode), self.country()) else {
+            return false;
+        };
+        let mut shapes = Vec::from_iter(postcode_shapes(country.code).split_terminator('|'));
+        shapes.extend(other_postcode_shapes(country.code).split_terminator('|'));
+        let digits = town::digits_in(country.code).map(|count| "9".repeat(count));
+        shapes.extend(digits.as_deref());
+
+        // The letters of `CH-8001` or `F-69003` name the country again.
+        let bare = match typed.split_once('-') {
+            Some((prefix, rest)) if prefix.bytes().all(|sign| sign.is_ascii_alphabetic()) => rest,
+            _ => typed,
+        };
+        let fits = |shape: &&str| fit_postcode(bare, shape).is_some();
+        !typed.is_empty() && !shapes.is_empty() && !shapes.iter().any(fits)
+    }
+
     /// The lines of an envelope or a parcel. `recipient` is a name, and then an organisation. The
     /// last line is the country in `lang`, unless the post is sent `from` there.
     #[must_use]
@@ -279,6 +299,9 @@ impl Address {
         let code = self.country().map_or("", |country| country.code);
         let is_bare_number = extra.bytes().all(|byte| byte.is_ascii_digit());
         let (first, between, second) = match flat_separator(code, extra) {
+            // DHL wants the customer's post number on its own line, above the pickup point.
+            _ if is_pickup_point(street) => (extra, "\n", street),
+            _ if is_pickup_point(extra) => (street, "\n", extra),
             // It belongs to the recipient, and not to the house.
             _ if extra.to_lowercase().starts_with("c/o") && !is_descending => (extra, "\n", street),
             Some(between) => (street, between, extra),
@@ -355,6 +378,29 @@ fn postcode_shapes(code: &str) -> &'static str {
         "PR" | "US" => "99999-9999",
         _ => "",
     }
+}
+
+/// The shapes that a country's post also takes, and that a label writes as they were typed.
+fn other_postcode_shapes(code: &str) -> &'static str {
+    match code {
+        // The forces' post.
+        "GB" => "AAAA 9|AAAA 99|AAAA 999|AAAA 9999",
+        "AR" | "DK" | "LU" => "9999",
+        "GI" => "AA99 9AA",
+        "IE" => "A9X",
+        "PR" | "US" => "99999",
+        "RO" | "SG" => "999999",
+        _ => "",
+    }
+}
+
+/// Whether a line names a place where DHL holds parcels in Germany.
+fn is_pickup_point(line: &str) -> bool {
+    let line = fold(line);
+    let name = line.trim_start_matches("dhl");
+    ["packstation", "postfiliale", "paketshop"]
+        .iter()
+        .any(|kind| name.starts_with(kind))
 }
 
 /// Writes a postcode in a shape of [`postcode_shapes`], if its letters and digits fit that shape.
@@ -488,6 +534,18 @@ mod tests {
             ("Ringweg 25|2/15|||||AT", "|Ringweg 25/2/15|"),
             ("Ringweg 6|App. 47|||||DE", "|Ringweg 6 // App. 47|"),
             ("Ringweg 6|c/o Weber|||||DE", "|c/o Weber|Ringweg 6|"),
+            (
+                "Packstation 123|987654321|||||DE",
+                "Ada|987654321|Packstation 123|",
+            ),
+            (
+                "987654321|DHL Packstation 123|||||DE",
+                "Ada|987654321|DHL Packstation 123|",
+            ),
+            (
+                "Postfiliale 502|987654321|||||DE",
+                "Ada|987654321|Postfiliale 502|",
+            ),
             ("Damrak 263|2|||||NL", "|Damrak 263-2|"),
             ("Damrak 263|bis|||||NL", "|Damrak 263 bis|"),
             ("35 Bay Rd|#13-37|||||SG", "|35 Bay Rd|#13-37|"),
@@ -522,6 +580,36 @@ mod tests {
             assert_eq!(written, expected);
         }
         assert!(label("Damrak 1|||1012lg|Amsterdam||NL").contains("|1012 LG AMSTERDAM|"));
+    }
+
+    #[test]
+    fn a_postcode_is_wrong_only_if_its_country_has_no_such_shape() {
+        let is_wrong = |typed: &str| {
+            let (country, postcode) = typed.split_once(' ').unwrap();
+            address(&format!("|||{postcode}|||{country}")).has_wrong_postcode()
+        };
+        for typed in [
+            "GB xx",
+            "GB BS1",
+            "FR 6900",
+            "DE 531133",
+            "US 941",
+            "NL 1012",
+        ] {
+            assert!(is_wrong(typed), "{typed}");
+        }
+        for typed in [
+            "GB bs14zz",
+            "GB BFPO 61",
+            "FR 69 003",
+            "CH CH-8001",
+            "US 94110",
+            "US 94110-1234",
+            "IE ",
+            "QA any",
+        ] {
+            assert!(!is_wrong(typed), "{typed}");
+        }
     }
 
     #[test]

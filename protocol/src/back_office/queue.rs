@@ -10,6 +10,7 @@ use crate::{
     model::{codec::Coded, id::RelationshipId, time::Timestamp},
     peer::subject,
     step::{
+        command::{EventKind, WatchEvent},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -154,10 +155,15 @@ impl Task for Serve {
             },
         };
 
-        for (key, scan) in &scans {
-            if scan.at <= self.until {
-                remove(tx, key, scan.person);
-            }
+        let mut served = scans
+            .iter()
+            .filter(|(_, scan)| scan.at <= self.until)
+            .peekable();
+        if served.peek().is_some() {
+            tx.notify_watchers(WatchEvent::new(EventKind::Served, tx.wall()));
+        }
+        for (key, scan) in served {
+            remove(tx, key, scan.person);
         }
         Ok(scans.get(SERVED_PER_STEP - 1).map(|(last, _)| Self {
             after: Some(last.clone()),

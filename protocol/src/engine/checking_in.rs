@@ -24,6 +24,7 @@ use crate::{
         command::{CheckIn, OwnCheckInView},
         tx::{StepError, StepResult, Tx},
     },
+    wire::extras::Automatic,
 };
 
 impl EngineState {
@@ -51,7 +52,7 @@ impl EngineState {
                 return Err(Refusal::CardKeyUnproven { peer }.into());
             }
             Acquaintance::Lost(mut former) => {
-                self.close_relationship(tx, &mut former)?;
+                self.close_relationship(tx, &mut former, Some(Automatic::OTHER))?;
                 self.connect_by_card(tx, &seen)?
             }
             Acquaintance::Stranger => self.connect_by_card(tx, &seen)?,
@@ -96,7 +97,7 @@ impl EngineState {
         if receipt.awaits_code()
             && let Some(loan) = receipt.running_order_loan(tx)?
         {
-            self.end_grant(tx, loan)?;
+            self.end_grant(tx, loan, Some(Automatic::OTHER))?;
         }
         Ok(())
     }

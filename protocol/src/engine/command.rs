@@ -39,10 +39,7 @@ use crate::{
         delivery, gift, give_back,
         grant::{Grant, GrantTerms},
         grant_history,
-        lending::{
-            create_grant, default_order_mode, split_off_answers, terms_to_complete,
-            terms_with_address,
-        },
+        lending::{create_grant, split_off_answers, terms_to_complete, terms_with_address},
         lent_address, reading, suspended,
         terms::{AgreementId, choice::agreement_for},
     },
@@ -398,7 +395,7 @@ impl EngineState {
                 let grant = Grant::find_by_prefix_where(tx, &grant, Grant::is_ours)?;
                 let relationship = Relationship::load_paired(tx, grant.relationship)?;
                 let terms = terms_with_address(tx, &grant, record)?;
-                self.end_grant(tx, grant)?;
+                self.end_grant(tx, grant, None)?;
                 return self.grant_and_reply(tx, ticket, &relationship, terms);
             }
             AnyCommand::CompleteAddress { grant } => {
@@ -468,9 +465,11 @@ impl EngineState {
             AnyCommand::ReadParcel {
                 code,
                 order,
+                if_other,
                 recipient,
             } => {
-                let outcome = self.read_parcel(tx, code, &order, recipient.as_deref())?;
+                let outcome =
+                    self.read_parcel(tx, code, &order, &if_other, recipient.as_deref())?;
                 command::ReadParcel::box_output(outcome)
             }
             AnyCommand::GiveBackParcel { code } => return self.give_back_parcel(tx, ticket, code),
@@ -664,11 +663,7 @@ impl EngineState {
             (chosen, _) => chosen,
         };
         let address = lent_address::resolve(tx, peer, Some(&ask.purpose), &selectors, chosen)?;
-        let mode = match answer.mode {
-            Some(mode) => mode,
-            None if ask.is_for_order => default_order_mode(ask.mode, &address),
-            None => ask.mode,
-        };
+        let mode = answer.mode.unwrap_or(ask.mode);
         let terms = GrantTerms {
             selectors,
             address,

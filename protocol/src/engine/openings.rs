@@ -35,6 +35,7 @@ use crate::{
         store::StoreResult,
         tx::{Misbehaviour, Note, StepError, StepResult, Tx},
     },
+    wire::extras::Automatic,
     wire::{
         opening::Opening,
         pair::{PairAnswer, PairRequest},
@@ -170,7 +171,8 @@ impl EngineState {
         if let Some(by_code) = Arrival::load_or_default(tx, id)?.by_code
             && !CodeRow::is_in_use(tx, &by_code.name)?
         {
-            self.close_relationship(tx, &mut Relationship::load(tx, id)?)?;
+            let mut peer = Relationship::load(tx, id)?;
+            self.close_relationship(tx, &mut peer, Some(Automatic::OTHER))?;
         }
         Ok(())
     }

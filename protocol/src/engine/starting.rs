@@ -22,6 +22,7 @@ use crate::{
         table::Key,
         tx::{StepResult, Tx},
     },
+    wire::extras::Automatic,
 };
 
 impl EngineState {
@@ -36,7 +37,7 @@ impl EngineState {
             }
             // A restored log goes on only with the live key of the company's first answer.
             if relationship.state == PeerState::Restored && relationship.opening.is_some() {
-                self.close_relationship(tx, &mut relationship)?;
+                self.close_relationship(tx, &mut relationship, Some(Automatic::RESTORE))?;
             }
 
             // An upgrade signs nothing, so it leaves the lines of a removed address to this start.

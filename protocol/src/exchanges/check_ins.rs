@@ -49,6 +49,7 @@ use crate::{
 };
 
 pub use self::{
+    order_ask::contact_details_for,
     orders::TakeParcelCode,
     receipt::{ListOwnCheckIns, ShowOwnCheckIn},
     seen_card::{ReadCard, ReadPreview},

@@ -15,7 +15,7 @@ use crate::{
     sharing::{
         grant::{Ended, Grant},
         holding::drop_all,
-        revocation::revoke,
+        revocation::revoke_as,
         suspended,
     },
     step::{
@@ -24,6 +24,7 @@ use crate::{
         tx::{Note, StepResult, Tx},
     },
     wire::body::{Closed, Paired, Profile},
+    wire::extras::Automatic,
 };
 
 impl EntryHandler for Paired {
@@ -162,7 +163,13 @@ fn handle_closed_by_peer(
                 if grant.is_revocable() {
                     // A gift that the peer keeps is not refused by leaving.
                     grant.given_back = grant.mode != Mode::Give;
-                    revoke(tx, relationship, &mut grant, &indexes)?;
+                    revoke_as(
+                        tx,
+                        relationship,
+                        &mut grant,
+                        &indexes,
+                        Some(Automatic::OTHER),
+                    )?;
                 }
                 // `Closed` does not confirm a purge. But if the holder's `Purged` came before it,
                 // the purge may be complete now.

@@ -22,7 +22,7 @@ use rows::AuxiliaryRows;
 use serde::{Deserialize, Serialize};
 pub use tasks::{
     ListArrivedFields, ListRequests, ListWaiting, PreviewCorrections, Reply, RequestView,
-    SendRequest, ShowRequest,
+    SendNewRequest, SendRequest, ShowRequest,
 };
 pub(crate) use tasks::{needs_letters, to_view};
 

@@ -28,6 +28,12 @@ impl CheckoutState {
         STATE_LENGTHS.contains(&state.len()).then_some(Self(state))
     }
 
+    /// A link without its state, and without all that follows.
+    #[must_use]
+    pub fn remove_from(link: &str) -> &str {
+        link.split_once(STATE_MARK).map_or(link, |(code, _)| code)
+    }
+
     /// The text of a code with this state, as [`Self::find`] reads it.
     #[must_use]
     pub fn append_to(&self, code: &str) -> String {

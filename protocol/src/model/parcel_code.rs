@@ -84,8 +84,20 @@ impl fmt::Display for ParcelCode {
 impl FromStr for ParcelCode {
     type Err = ParcelCodeError;
 
-    /// Ignores case, spaces and hyphens, reads I and L as 1 and O as 0, and skips a leading "Allod".
+    /// Reads a code alone, or as one word of a street line to which a form has added a house number.
     fn from_str(text: &str) -> Result<Self, Self::Err> {
+        let words = text.split(|letter: char| letter.is_whitespace() || ",/".contains(letter));
+        let mut grouped = words.filter(|word| word.split('-').map(str::len).eq([4; 3]));
+        match (grouped.next(), grouped.next()) {
+            (Some(only), None) => Self::parse_whole(only),
+            _ => Self::parse_whole(text),
+        }
+    }
+}
+
+impl ParcelCode {
+    /// Ignores case, spaces and hyphens, reads I and L as 1 and O as 0, and skips a leading "Allod".
+    fn parse_whole(text: &str) -> Result<Self, ParcelCodeError> {
         let mut letters: Vec<char> = text.chars().collect();
         letters.retain(|letter| !letter.is_whitespace() && *letter != '-');
 
@@ -139,7 +151,12 @@ mod tests {
 
         let street = format!(" Allod {text}\n");
         let loose = text.to_lowercase().replace('-', " ");
-        for typed in [&text, &street, &loose] {
+        let numbered = [" 1", ", 12 b", "/3"].map(|number| format!("Allod {text}{number}"));
+        let number_first = format!("1 Allod {text}");
+        for typed in [&text, &street, &loose, &number_first]
+            .into_iter()
+            .chain(&numbered)
+        {
             assert_eq!(typed.parse(), Ok(code()), "{typed}");
         }
         assert_eq!("oooo-oooo-oolY".parse(), Ok(ParcelCode(1)));

@@ -292,6 +292,10 @@ refusals! {
     ParcelAmbiguous { code: Text } = "parcel-ambiguous", Conflict;
     /// The code does not serve this order, so its customer was asked, and has not answered.
     ParcelAsked { order: Text } = "parcel-asked", NoGrant;
+    /// The code has `served` another order, and the caller did not want its customer asked yet.
+    ParcelOtherOrder { order: Text, served: Text } = "parcel-other-order", Conflict;
+    /// The code has no such number that staff could correct.
+    ParcelNeverServed { order: Text } = "parcel-never-served", Conflict;
     /// She was asked for this order, and said no.
     ParcelDeclined { order: Text } = "parcel-declined", Declined;
     /// She lends nothing for this order, and can't be asked for it again.
@@ -337,6 +341,8 @@ refusals! {
     OtherSidesStep { id: Text, verb: Text } = "other-sides-step", Usage;
     /// The limit of open cases of one type with this peer is reached.
     TooManyCases { peer: Text, most: Number, verb: Text } = "too-many-cases", Conflict;
+    /// The same rights request still waits for its reply.
+    RequestIsOpen { peer: Text, id: Text } = "right-is-open", Conflict;
     /// Rights requests go to companies.
     NotACompany { peer: Text } = "not-a-company", Usage;
     /// The request's deadline was extended before, or has passed.

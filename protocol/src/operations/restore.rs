@@ -320,7 +320,7 @@ fn prepare_relationship(
 
     first_entry::write_restored(tx, &relationship, &statement, signer)?;
     if relationship.state == PeerState::Closed {
-        log::append(tx, &relationship, &Closed {}, None)?;
+        log::append_repeat(tx, &relationship, &Closed {})?;
     }
     breach::resend_after(tx, &relationship, (ended.log, ended.acknowledged))?;
 

@@ -61,6 +61,8 @@ use crate::{
         tx::{StepError, StepResult, Tx},
     },
     wire::body::{Paired, Profile, WireBody},
+    wire::extras::{Automatic, Extras, OrderNumber, RefusalWithdrawn},
+    wire::kind::EntryKind,
 };
 
 pub use self::{
@@ -87,6 +89,13 @@ const LINES: LogMessages = &[
     ("log-order-passed", &["order", "recipients"]),
     ("log-order-invoice", &["order"]),
     ("log-purged-naming", &["selectors", "recipients"]),
+    ("log-end-repeated", &["selectors"]),
+    ("log-close-repeated", &[]),
+    ("log-closed-by-restore", &[]),
+    ("log-closed-automatically", &[]),
+    ("log-ended-by-restore", &["selectors"]),
+    ("log-ended-automatically", &["selectors"]),
+    ("log-refusal-withdrawn", &["selectors"]),
     ("log-gift", &["selectors"]),
     ("log-gift-stopped", &["selectors"]),
     ("log-gift-refused", &["selectors"]),
@@ -1013,14 +1022,18 @@ fn entry_view(
         peer: relationship,
     };
     let mut line = body.line(&names)?;
+    let extras = load_extras(wire, body);
     if let Some(grant_id) = line.grant
         && let Some(grant) = names.find_case::<Grant>(grant_id)?
     {
         line.id = gift::log_message_id(&grant, line.id);
         line.grant = Some(grant.shown_id);
         add_recipients(tx, &mut line, &grant, log, seq)?;
-        add_order(&mut line, &grant);
+        if grant.parcel.is_some() {
+            add_order(&mut line, &extras);
+        }
     }
+    add_cause(&mut line, &extras);
 
     let answered_ask = match body {
         Body::Granted(granted) => granted.ask,
@@ -1057,9 +1070,44 @@ fn entry_view(
     })
 }
 
-/// Changes the line of a report of use to one that names the order, if its grant is an order's loan.
-fn add_order(line: &mut LogLine, grant: &Grant) {
-    let Some(order) = grant.order_number() else {
+/// The extras of an entry whose line depends on them.
+fn load_extras(wire: &WireBody, body: &Body) -> Extras {
+    fn of<T: EntryKind>(_: &T, wire: &WireBody) -> Extras {
+        T::decode_body(&wire.bytes).map_or_else(|_| Extras::default(), |(_, extras)| extras)
+    }
+
+    match body {
+        Body::Used(body) => of(body, wire),
+        Body::Revoked(body) => of(body, wire),
+        Body::Closed(body) => of(body, wire),
+        Body::GaveBack(body) => of(body, wire),
+        _ => Extras::default(),
+    }
+}
+
+/// Changes the line of an end that was not the act of its writer's person, or that she has undone.
+fn add_cause(line: &mut LogLine, extras: &Extras) {
+    if line.id == "log-gift-refused" && extras.get::<RefusalWithdrawn>().is_some() {
+        line.id = "log-refusal-withdrawn";
+    }
+    let Some(cause) = extras.get::<Automatic>() else {
+        return;
+    };
+
+    line.id = match (line.id, cause) {
+        ("log-closed", Automatic::REPEAT) => "log-close-repeated",
+        (_, Automatic::REPEAT) => "log-end-repeated",
+        ("log-revoked-on-close", _) | ("log-order-ended", Automatic::OTHER) => return,
+        ("log-closed", Automatic::RESTORE) => "log-closed-by-restore",
+        ("log-closed", _) => "log-closed-automatically",
+        (_, Automatic::RESTORE) => "log-ended-by-restore",
+        _ => "log-ended-automatically",
+    };
+}
+
+/// Changes the line of a report of use to one that names its order, if it has one.
+fn add_order(line: &mut LogLine, extras: &Extras) {
+    let Some(OrderNumber(order)) = extras.get() else {
         return;
     };
 
@@ -1070,7 +1118,7 @@ fn add_order(line: &mut LogLine, grant: &Grant) {
         "log-passed" => "log-order-passed",
         _ => return,
     };
-    line.facts.push(("order", order.to_owned()));
+    line.facts.push(("order", order));
 }
 
 /// Changes the line of an entry to one that names recipients, if its grant has any for the entry's

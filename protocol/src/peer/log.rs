@@ -30,7 +30,7 @@ use crate::{
     },
     wire::{
         body::{WireBody, entry_aad},
-        extras::Extras,
+        extras::{Automatic, Extras},
         header::{Acknowledged, ENTRY_DOMAIN, Hash, Header, LogHead, SignedHead, WireEntry},
         kind::{Draft, EntryKind},
         session::LogOffer,
@@ -399,6 +399,16 @@ pub fn append(
     payload: Option<&[u8]>,
 ) -> StepResult<u64> {
     append_with_extras(tx, relationship, body, &Extras::default(), payload)
+}
+
+/// Appends a `Revoked`, `Closed` or `GaveBack` that only repeats an earlier end.
+pub(crate) fn append_repeat(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    body: impl Into<Draft>,
+) -> StepResult<u64> {
+    let extras = Extras::default().with(&Automatic::REPEAT);
+    append_with_extras(tx, relationship, body, &extras, None)
 }
 
 /// Appends an entry whose body ends with extras.

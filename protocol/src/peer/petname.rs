@@ -152,10 +152,17 @@ pub(crate) fn numbered_name(number: u16) -> String {
 /// Returns what follows the prefix, such as `4821` or `4821-2`, if `petname` is the numbered name
 /// of the relationship with this short number. Any other number in a name means nothing.
 pub(crate) fn shown_number(petname: &str, own_number: u16) -> Option<String> {
+    let rest = number_in(petname)?;
+    let number = rest.split('-').next()?;
+    (number == own_number.to_string()).then(|| rest.to_owned())
+}
+
+/// Returns what follows the prefix, if `petname` has the form of a numbered name.
+#[must_use]
+pub fn number_in(petname: &str) -> Option<&str> {
     let rest = petname.strip_prefix(NUMBERED_PREFIX)?;
     let (number, place) = rest.split_once('-').unwrap_or((rest, "1"));
-    let is_own = number == own_number.to_string() && place.parse::<u64>().is_ok();
-    is_own.then(|| rest.to_owned())
+    (number.parse::<u16>().is_ok() && place.parse::<u64>().is_ok()).then_some(rest)
 }
 
 /// Whether a name could be read as a short number. It can if it is four digits and no more, or has

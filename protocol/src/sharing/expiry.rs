@@ -19,7 +19,7 @@ use crate::{
     sharing::{
         grant::{Ended, Grant},
         holding,
-        revocation::{close_expired, revoke},
+        revocation::{close_expired, revoke_as},
     },
     step::{
         command::{Direction, PurgeState},
@@ -28,6 +28,7 @@ use crate::{
         tx::{Note, StepResult, Tx},
     },
     wire::body::Expired,
+    wire::extras::Automatic,
 };
 
 /// The most overdue grants that one call of [`settle_overdue`] looks at.
@@ -90,7 +91,7 @@ pub(crate) fn settle_overdue(
                 let Some(peer_now) = peer_now else { continue };
                 if peer_now.after(CLOCK_TOLERANCE) < end && grant.is_revocable() {
                     let indexes = grant.live_indexes();
-                    revoke(tx, peer, &mut grant, &indexes)?;
+                    revoke_as(tx, peer, &mut grant, &indexes, Some(Automatic::REPEAT))?;
                 }
             }
             Some(_) if end > trusted_head_at => continue,

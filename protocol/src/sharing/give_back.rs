@@ -13,18 +13,18 @@ use crate::{
     },
     sharing::{
         gift::acceptance,
-        grant::{Ended, Grant},
+        grant::{Ended, Grant, LentSelector},
         holding,
         revocation::stop_lending,
         suspended,
     },
     step::{
-        command::Direction,
+        command::{Direction, Mode},
         job::Job,
         store::StoreResult,
         tx::{StepError, StepResult, Tx},
     },
-    wire::body::GaveBack,
+    wire::{body::GaveBack, extras::RefusalWithdrawn},
 };
 
 /// Finds a grant, and refuses unless we are its holder.
@@ -81,7 +81,7 @@ pub(crate) fn resend(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Ste
         return Ok(());
     }
 
-    log::append(tx, peer, &GaveBack { grant: grant.id }, None)?;
+    log::append_repeat(tx, peer, &GaveBack { grant: grant.id })?;
     let selectors = (0..).take(grant.selectors.len()).collect();
     Job::Purge {
         relationship: peer.id,
@@ -89,6 +89,22 @@ pub(crate) fn resend(tx: &mut Tx<'_>, peer: &Relationship, grant: &Grant) -> Ste
         selectors,
     }
     .start(tx);
+    Ok(())
+}
+
+/// Forgets that the holder has refused our gifts that share a kind with this one.
+fn forget_refusals_like(tx: &mut Tx<'_>, gift: &Grant) -> StoreResult<()> {
+    let has_kind = |other: &LentSelector| {
+        let mut own = gift.selectors.iter();
+        own.any(|lent| lent.selector.kind() == other.selector.kind())
+    };
+    for mut other in Grant::load_all_with(tx, gift.relationship)? {
+        let is_refused = other.is_ours() && other.mode == Mode::Give && other.given_back;
+        if is_refused && other.selectors.iter().any(has_kind) {
+            other.given_back = false;
+            other.save(tx);
+        }
+    }
     Ok(())
 }
 
@@ -102,9 +118,9 @@ impl EntryHandler for GaveBack {
     }
 
     /// Ends a grant of ours that its holder has given back. If the grant was suspended, it can't be
-    /// resumed any more.
+    /// resumed any more. A gift whose refusal is withdrawn stays ended, and hinders no new one.
     fn apply(
-        _: &Authorized<Self>,
+        entry: &Authorized<Self>,
         mut grant: Grant,
         peer: &mut Relationship,
         tx: &mut Tx<'_>,
@@ -114,6 +130,9 @@ impl EntryHandler for GaveBack {
             let indexes = grant.live_indexes();
             grant.given_back = true;
             stop_lending(tx, peer, &mut grant, &indexes)?;
+        }
+        if grant.mode == Mode::Give && entry.extras().get::<RefusalWithdrawn>().is_some() {
+            forget_refusals_like(tx, &grant)?;
         }
         Ok(())
     }

@@ -395,13 +395,14 @@ impl Grant {
         self.direction == Direction::Given && self.parcel.is_some() && self.order_number().is_none()
     }
 
-    /// Records that an order's loan was used for a label or an invoice. It keeps its first order.
+    /// Records that an order's loan was used for a label or an invoice. The holder may have
+    /// corrected the order's number since its last report.
     pub(crate) fn mark_used_for_order(&mut self, order: &str, recipient: Option<&str>) {
         let Some(parcel) = &mut self.parcel else {
             return;
         };
 
-        parcel.order.get_or_insert_with(|| order.to_owned());
+        parcel.order = Some(order.to_owned());
         parcel.is_labelled |= recipient != Some(Recipient::INVOICE);
     }
 

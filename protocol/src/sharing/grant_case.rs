@@ -20,13 +20,14 @@ use crate::{
         flight, give_back,
         grant::{Ended, Grant},
         holding,
-        revocation::revoke,
+        revocation::revoke_as,
     },
     step::{
         command::{Direction, Mode, PeerState, PurgeState},
         table::{Key, Table},
         tx::{StepResult, Tx},
     },
+    wire::extras::Automatic,
     wire::{
         body::Revoked,
         statement::{ASK_CASE, GRANT_CASE, OpenCase},
@@ -183,7 +184,7 @@ fn resume_lending(
         // A selector that the holder does not list was revoked after the backup, or never arrived.
         let gone = unlisted(grant.live_indexes(), listed);
         if !gone.is_empty() {
-            revoke(tx, relationship, grant, &gone)?;
+            revoke_as(tx, relationship, grant, &gone, Some(Automatic::RESTORE))?;
             grant.lost.extend(gone);
         }
     } else {
@@ -213,7 +214,7 @@ fn request_purge_again(
             grant: grant.id,
             selectors,
         };
-        log::append(tx, relationship, &body, None)?;
+        log::append_repeat(tx, relationship, &body)?;
     }
     Ok(())
 }
@@ -254,7 +255,7 @@ fn resend_grant(tx: &mut Tx<'_>, relationship: &Relationship, grant: &mut Grant)
             grant: grant.id,
             selectors,
         };
-        log::append(tx, relationship, &body, None)?;
+        log::append_repeat(tx, relationship, &body)?;
     }
 
     grant.save(tx);

@@ -147,22 +147,10 @@ pub fn create_grant(
     Ok(grant)
 }
 
-/// The mode in which an order's loan lends `address` unless she chooses one. Her home is lent as the
-/// shop has `asked`, and a saved address once.
-#[must_use]
-pub fn default_order_mode(asked: Mode, address: &RecordPath) -> Mode {
-    if *address == postal::home() {
-        asked
-    } else {
-        Mode::Once
-    }
-}
-
 /// Refuses terms that an order's loan can't have (`docs/protocol/checkout.md`). It gives the shop a
-/// copy, and ends within the longest lease. A saved address is lent once, with a name for the label.
+/// copy, and ends within the longest lease. A saved address needs a name for the label.
 pub(crate) fn check_order_terms(tx: &Tx<'_>, terms: &GrantTerms) -> StepResult<()> {
-    let is_to_home = terms.address == postal::home();
-    if terms.mode != Mode::Once && !(terms.mode == Mode::Follow && is_to_home) {
+    if !matches!(terms.mode, Mode::Follow | Mode::Once) {
         return Err(Refusal::OrderMode {}.into());
     }
     let latest = tx.wall().after(LEASE_MAX);
@@ -170,7 +158,7 @@ pub(crate) fn check_order_terms(tx: &Tx<'_>, terms: &GrantTerms) -> StepResult<(
         let days = LEASE_MAX.as_secs() / 86_400;
         return Err(Refusal::OrderTooLong { days }.into());
     }
-    if is_to_home {
+    if terms.address == postal::home() {
         return Ok(());
     }
 

@@ -2,7 +2,8 @@
 //!
 //! A code is no secret, since the website, its mails and its payment provider all have it. So it
 //! serves only the first order for which staff use it. For any other order, or once the loan has
-//! ended, the customer is asked, and her yes is a new loan for that order alone.
+//! ended, the customer is asked, and her yes is a new loan for that order alone. Staff who have
+//! mistyped the first number can correct it, and the customer reads both.
 //!
 //! No other read takes an order's loan, so its address reaches no mirror, download or other label.
 
@@ -15,16 +16,21 @@ use crate::{
     model::{
         audit::{AuditAction, AuditLine},
         codec::Coded,
-        id::{AskId, GrantId},
+        id::{AskId, GrantId, RelationshipId},
         limits::{NAME_MAX_BYTES, ORDER_NUMBER_MAX_BYTES, PARCEL_ASKS_MAX, PARCEL_UNLENT_ASKS_MAX},
         parcel_code::ParcelCode,
-        path::Selector,
+        path::{Kind, Selector},
         postal::{self, Line},
         refusal::Refusal,
         time::Timestamp,
         value::Value,
     },
-    peer::{arrival::PlannedAsk, case::Case, log, relationship::Relationship},
+    peer::{
+        arrival::PlannedAsk,
+        case::Case,
+        log,
+        relationship::{PeerRef, Relationship},
+    },
     sharing::{
         ask::{self, Ask},
         grant::Grant,
@@ -35,13 +41,15 @@ use crate::{
         recipients, usage,
     },
     step::{
-        command::{AskState, Mode, Parcel, ParcelOutcome, ParcelView, PeerState, Recipient},
+        command::{
+            AskState, IfOtherOrder, Mode, Parcel, ParcelOutcome, ParcelView, PeerState, Recipient,
+        },
         store::{StoreFault, StoreResult},
         table::{Key, Table},
         task::Task,
         tx::{StepResult, Tx},
     },
-    wire::extras::is_order_number,
+    wire::{body::AskEnd, extras::is_order_number},
 };
 
 /// How long the loan lasts that the customer is asked for.
@@ -112,13 +120,14 @@ impl OrderLoan {
         Ok(row.map(|row| Self { grant, code, row }))
     }
 
-    /// Reads the label for an order, or asks the customer if this loan does not serve that order.
+    /// Reads the label for an order. `if_other` says what happens if this loan does not serve it.
     /// With a `recipient`, it reads only what the loan allows that one to get. `peer_now` is our
     /// estimate of her clock.
     pub(crate) fn label_for(
-        self,
+        mut self,
         tx: &mut Tx<'_>,
         order: &str,
+        if_other: &IfOtherOrder,
         recipient: Option<&str>,
         peer_now: Option<Timestamp>,
     ) -> StepResult<ParcelOutcome> {
@@ -133,14 +142,38 @@ impl OrderLoan {
 
         let head = log::load_peer(tx, &peer)?.head;
         let now = reading::relationship_now(tx.wall(), head, peer_now);
+        if let IfOtherOrder::Correct(mistyped) = if_other
+            && self.is_running(now)
+        {
+            self.correct(tx, &peer, parse_order_number(mistyped)?, order)?;
+        }
+
         let asked = self.row.asks.iter().find(|(number, _)| number == order);
         let loan = match asked {
             Some((_, ask)) => match find_answer(tx, &peer, *ask, order, now)? {
-                Some(answer) => answer,
-                None => return Ok(ParcelOutcome::Asked),
+                Answer::Lent(loan) => *loan,
+                Answer::Awaited => return Ok(ParcelOutcome::Asked),
+                // Staff have corrected its number, and so withdrawn the ask.
+                Answer::NoLoan
+                    if self.is_running(now) && self.grant.order_number() == Some(order) =>
+                {
+                    self
+                }
+                Answer::NoLoan => {
+                    let order = order.to_owned();
+                    return Err(Refusal::ParcelGone { order }.into());
+                }
             },
             None if self.is_running(now) && self.serves(tx, order)? => self,
             None => {
+                if *if_other == IfOtherOrder::Refuse
+                    && self.is_running(now)
+                    && let Some(served) = self.correctable_number(tx)?
+                    && served != order
+                {
+                    let (order, served) = (order.to_owned(), served.to_owned());
+                    return Err(Refusal::ParcelOtherOrder { order, served }.into());
+                }
                 self.ask_for(tx, &peer, order)?;
                 return Ok(ParcelOutcome::Asked);
             }
@@ -148,6 +181,54 @@ impl OrderLoan {
 
         let view = loan.read(tx, &peer, order, recipient, peer_now)?;
         Ok(ParcelOutcome::Label(Box::new(view)))
+    }
+
+    /// The number that staff have typed for it. A loan that answers our ask about an order has the
+    /// number to which she has agreed, which can't be corrected.
+    fn correctable_number(&self, tx: &Tx<'_>) -> StoreResult<Option<&str>> {
+        let ask = match self.grant.ask {
+            Some(id) => Ask::find(tx, self.grant.relationship, id)?,
+            None => None,
+        };
+        let is_agreed = ask.is_some_and(|ask| ask.order.is_some());
+        Ok(self.grant.order_number().filter(|_| !is_agreed))
+    }
+
+    /// Gives it the number `order` in place of a `mistyped` one, and withdraws our open ask about that
+    /// order. Once she has answered that ask, her answer stands. Repeating it changes nothing.
+    fn correct(
+        &mut self,
+        tx: &mut Tx<'_>,
+        peer: &Relationship,
+        mistyped: &str,
+        order: &str,
+    ) -> StepResult<()> {
+        if self.grant.order_number() == Some(order) {
+            return Ok(());
+        }
+        if self.correctable_number(tx)? != Some(mistyped) {
+            let order = mistyped.to_owned();
+            return Err(Refusal::ParcelNeverServed { order }.into());
+        }
+
+        if let Some((_, id)) = self.row.asks.iter().find(|(number, _)| number == order)
+            && let Some(mut asked) = Ask::find(tx, peer.id, *id)?
+        {
+            match asked.state {
+                AskState::Open => drop(ask::end(tx, peer, &mut asked, AskEnd::Withdrawn, None)?),
+                AskState::Withdrawn => {}
+                AskState::Granted | AskState::Partly | AskState::Declined => return Ok(()),
+            }
+        }
+
+        tx.delete(&number_key(tx, mistyped, &self.grant));
+        if let Some(parcel) = &mut self.grant.parcel {
+            parcel.order = Some(order.to_owned());
+        }
+        self.grant.save(tx);
+        self.row.reported.clear();
+        self.save(tx);
+        Ok(())
     }
 
     /// The open loans of its order: itself, and the one with which she answered our ask about that
@@ -288,6 +369,10 @@ impl OrderLoan {
 
     fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&row_key(tx, self.code, &self.grant), &self.row);
+        if let Some(order) = self.grant.order_number() {
+            let lender = PeerRef(self.grant.relationship);
+            tx.put(&number_key(tx, order, &self.grant), &lender);
+        }
     }
 }
 
@@ -316,6 +401,55 @@ impl Task for HasOrders {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<bool> {
         Ok(tx.count_up_to(&Key::table(Table::Parcels), 1)? > 0)
+    }
+}
+
+/// Finds the customers who have an order with this parcel code or this number. It reads no value.
+#[derive(Debug)]
+pub struct FindOrderers(pub String);
+
+impl Task for FindOrderers {
+    type Output = Vec<RelationshipId>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        /// Only staff who have typed one number for several codes make more than one.
+        const FOUND_MAX: usize = 16;
+
+        let by_code = self.0.parse().ok().map(|code| tx.parcel_tag(code));
+        let by_number = parse_order_number(&self.0)
+            .ok()
+            .map(|order| number_tag(tx, order));
+        let mut found = Vec::new();
+        for tag in by_code.into_iter().chain(by_number) {
+            let rows = tx.scan_raw(&Key::parcels_of(tag), None, FOUND_MAX)?;
+            found.extend(
+                rows.iter()
+                    .map(|(key, _)| RelationshipId::from(key.second_id())),
+            );
+        }
+        Ok(found)
+    }
+}
+
+/// Counts the running loans of orders for each of these customers.
+#[derive(Debug)]
+pub struct CountOpenOrders(pub Vec<RelationshipId>);
+
+impl Task for CountOpenOrders {
+    type Output = Vec<usize>;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        let mut counts = vec![0; self.0.len()];
+        if !HasOrders.run(tx)? {
+            return Ok(counts);
+        }
+
+        for (count, customer) in counts.iter_mut().zip(self.0) {
+            let loans = Grant::load_open_with(tx, customer)?;
+            let is_order = |loan: &&Grant| loan.parcel.is_some() && loan.is_active(tx.wall());
+            *count = loans.iter().filter(is_order).count();
+        }
+        Ok(counts)
     }
 }
 
@@ -360,6 +494,9 @@ pub(crate) fn register(tx: &mut Tx<'_>, peer: &Relationship, id: GrantId) -> Sto
 pub(crate) fn unregister(tx: &mut Tx<'_>, grant: &Grant) {
     if let Some(parcel) = &grant.parcel {
         tx.delete(&row_key(tx, parcel.code, grant));
+    }
+    if let Some(order) = grant.order_number() {
+        tx.delete(&number_key(tx, order, grant));
     }
 }
 
@@ -411,17 +548,25 @@ pub(crate) fn note_lenders_restore(tx: &mut Tx<'_>, peer: &Relationship) -> Stor
     Ok(())
 }
 
-/// The running loan with which she answered our ask for an order. `None` while the ask is open.
+/// What has become of our ask about an order, unless she has said no.
+enum Answer {
+    Awaited,
+    /// Her yes is this running loan.
+    Lent(Box<OrderLoan>),
+    /// That loan has ended, or we withdrew the ask before she made one.
+    NoLoan,
+}
+
 fn find_answer(
     tx: &Tx<'_>,
     peer: &Relationship,
     ask: AskId,
     order: &str,
     now: Timestamp,
-) -> StepResult<Option<OrderLoan>> {
+) -> StepResult<Answer> {
     let order = order.to_owned();
     match Ask::find(tx, peer.id, ask)?.map(|ask| ask.state) {
-        Some(AskState::Open) => return Ok(None),
+        Some(AskState::Open) => return Ok(Answer::Awaited),
         Some(AskState::Declined) => return Err(Refusal::ParcelDeclined { order }.into()),
         Some(AskState::Granted | AskState::Partly | AskState::Withdrawn) | None => {}
     }
@@ -432,9 +577,9 @@ fn find_answer(
         && let Some(loan) = OrderLoan::of(tx, latest)?
         && loan.is_running(now)
     {
-        return Ok(Some(loan));
+        return Ok(Answer::Lent(Box::new(loan)));
     }
-    Err(Refusal::ParcelGone { order }.into())
+    Ok(Answer::NoLoan)
 }
 
 /// An ask like the `first` one that a loan answered. A restore may have lost that one, and then a
@@ -479,6 +624,16 @@ fn stored_address(tx: &Tx<'_>, grant: &Grant) -> StoreResult<Vec<(u16, Value)>> 
 fn names_address<'s>(selectors: impl IntoIterator<Item = &'s Selector>) -> bool {
     let street = Selector::Field(Line::Street.path_in(&postal::home()));
     postal::is_in_named_address(&street, selectors)
+}
+
+/// The key by which the number of an order leads to its loan.
+fn number_key(tx: &Tx<'_>, order: &str, grant: &Grant) -> Key {
+    Key::parcel(number_tag(tx, order), grant.relationship, grant.id)
+}
+
+fn number_tag(tx: &Tx<'_>, order: &str) -> [u8; 16] {
+    let kind = Kind::parse("order").expect("it is a kind");
+    tx.identity_tag(&kind, b"parcel", &order.to_ascii_uppercase())
 }
 
 fn row_key(tx: &Tx<'_>, code: ParcelCode, grant: &Grant) -> Key {

@@ -19,6 +19,7 @@ use crate::{
     },
     wire::{
         body::{Cells, Granted, KeysChanged, Revoked},
+        extras::{Automatic, Extras},
         kind::EntryKind,
     },
 };
@@ -31,6 +32,17 @@ pub(crate) fn revoke(
     grant: &mut Grant,
     indexes: &[u16],
 ) -> StepResult<RevokedGrant> {
+    revoke_as(tx, relationship, grant, indexes, None)
+}
+
+/// Works like [`revoke`]. The entry says if it is `automatic`, and not its person's act.
+pub(crate) fn revoke_as(
+    tx: &mut Tx<'_>,
+    relationship: &Relationship,
+    grant: &mut Grant,
+    indexes: &[u16],
+    automatic: Option<Automatic>,
+) -> StepResult<RevokedGrant> {
     // The entry precedes whatever replaces the dropped payloads, so that nothing later appears to
     // be lent under these selectors.
     let own_log = log::load_own(tx, relationship)?;
@@ -39,7 +51,8 @@ pub(crate) fn revoke(
         grant: grant.id,
         selectors: indexes.to_vec(),
     };
-    log::append(tx, relationship, &body, None)?;
+    let extras = Extras::from_option(automatic.as_ref());
+    log::append_with_extras(tx, relationship, &body, &extras, None)?;
 
     Recalls::add_revocation(tx, grant)?;
     stop_lending(tx, relationship, grant, indexes)

@@ -20,7 +20,7 @@ use crate::{
     sharing::{
         grant::{Ended, Grant, GrantTerms},
         lending::is_in_lendable_address,
-        revocation::revoke,
+        revocation::revoke_as,
     },
     step::{
         command::{Direction, NodeKind, RevokedGrant},
@@ -28,6 +28,7 @@ use crate::{
         table::Key,
         tx::{StepResult, Tx},
     },
+    wire::extras::Automatic,
 };
 
 /// The selectors that were live when the grant was suspended.
@@ -54,7 +55,13 @@ pub(crate) fn suspend_column_grants(tx: &mut Tx<'_>, kind: NodeKind) -> StepResu
         }
 
         let relationship = Relationship::load(tx, grant.relationship)?;
-        revoke(tx, &relationship, &mut grant, &indexes)?;
+        revoke_as(
+            tx,
+            &relationship,
+            &mut grant,
+            &indexes,
+            Some(Automatic::RESTORE),
+        )?;
         tx.put(&key(&grant), &SuspendedRow(selectors));
         if kind == NodeKind::Company && relationship.can_be_dialled() {
             tx.put(

@@ -771,13 +771,14 @@ commands! {
         /// The code.
         code: ParcelCode,
     } -> ParcelSearch;
-    /// Reads the loan of one order, and tells its customer. If the code does not serve that order,
-    /// she is asked instead.
+    /// Reads the loan of one order, and tells its customer.
     ReadParcel {
         /// The code that the order holds.
         code: ParcelCode,
         /// The shop's number of the order.
         order: String,
+        /// What happens if the code has served another order.
+        if_other: IfOtherOrder,
         /// The name of the recipient to which the values are passed, if any.
         recipient: Option<String>,
     } -> ParcelOutcome;

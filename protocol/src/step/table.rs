@@ -296,7 +296,7 @@ tables! {
     NumbersToLink = 0xe3, Raw;
     /// When the first of each lender's loans to us may stop being readable.
     LoanChecks = 0xe8, Unpadded;
-    /// The loans of a web shop's orders, by their parcel codes.
+    /// The loans of a web shop's orders, by their parcel codes and by their numbers.
     Parcels = 0xec, Unpadded;
     /// What each of a company's erasures took. It sorts first, so that a restore reads only the
     /// beginning of the other backups.

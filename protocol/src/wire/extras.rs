@@ -108,6 +108,8 @@ extras! {
     49 => ForOrder, on [7];
     51 => OrderNumber, on [5, 14];
     55 => ProposedLease, on [5];
+    57 => Automatic, on [10, 20, 23];
+    59 => RefusalWithdrawn, on [23];
     #[cfg(test)]
     9_000 => made_up::Condition, on made_up::kinds_with_condition();
 }
@@ -234,6 +236,37 @@ impl WithinLimits for SpentSweeps {
 pub struct ForOrder;
 
 impl WithinLimits for ForOrder {
+    fn is_within_limits(&self) -> bool {
+        true
+    }
+}
+
+/// Says that a node has written an end by itself, and why. It changes only how
+/// the entry is described, so that no screen says that a person did what her node did.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Automatic(pub u8);
+
+impl Automatic {
+    /// Any reason that has no number of its own. A reader takes an unknown number for this one.
+    pub const OTHER: Self = Self(0);
+    /// The entry repeats an end that has happened before.
+    pub const REPEAT: Self = Self(1);
+    /// One side has restored a backup.
+    pub const RESTORE: Self = Self(2);
+}
+
+impl WithinLimits for Automatic {
+    fn is_within_limits(&self) -> bool {
+        true
+    }
+}
+
+/// Marks a repeated `GaveBack` whose writer takes gifts of that kind again
+/// (`docs/protocol/lending.md` §10.5).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct RefusalWithdrawn;
+
+impl WithinLimits for RefusalWithdrawn {
     fn is_within_limits(&self) -> bool {
         true
     }

@@ -19,8 +19,9 @@ use allod_protocol::{
     },
     wire::{
         extras::{
-            AddressNumber, Admission, CardProof, CompanyProof, CounterList, ForOrder, LiveKey,
-            LiveProof, OrderNumber, ProposedLease, UndeliveredGrant, UndeliveredGrants,
+            AddressNumber, Admission, Automatic, CardProof, CompanyProof, CounterList, ForOrder,
+            LiveKey, LiveProof, OrderNumber, ProposedLease, RefusalWithdrawn, UndeliveredGrant,
+            UndeliveredGrants,
         },
         session::LogOffer,
     },
@@ -298,6 +299,9 @@ fn extras_and_unreadable_bodies_keep_to_their_vectors() {
             "malformed",
         ),
         on("Granted, follow", &named(&[]), "malformed"),
+        on("Revoked", &Automatic::RESTORE, "read"),
+        on("Closed", &Automatic(200), "read"),
+        on("GaveBack", &RefusalWithdrawn, "read"),
         on("Asked", &ProposedLease(90), "read"),
         on("Asked", &ProposedLease(91), "malformed"),
         on("Asked", &ProposedLease(0), "malformed"),

@@ -365,7 +365,8 @@ fn another_user_gets_nothing_and_not_even_root_is_taken_for_the_owner() {
         .api()
         .get("/v1/status", &[])
         .expect_err("root is another user");
-    println!("root at the socket of user {OWNER}: {refused:?}");
+    let said = format!("{refused:?}");
+    assert!(said.contains("node-other-user"), "{said}");
     let by_owner = as_user(
         OWNER,
         &[

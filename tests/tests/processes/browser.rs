@@ -27,6 +27,7 @@ mod restored_peer;
 mod rights_answers;
 mod rules;
 mod selling;
+mod shops_day;
 mod terms;
 
 use std::{

@@ -605,6 +605,11 @@ fn a_notification_tells_that_a_deadline_is_near() {
 
     require_tools(&["faketime"]);
     let request = desktop.node.run("letter write shop erase --yes");
+    let again = desktop.node.expect_refusal("letter write shop erase --yes");
+    assert!(
+        again.attempt.contains(request["request"].as_str().unwrap()),
+        "{again:?}"
+    );
     let due = time_text::parse_rfc3339(request["due"].as_str().unwrap()).unwrap();
     let days = (due.as_millis() - time_text::now().as_millis()) / 86_400_000 - 1;
     let library = allod_tests::real::clock::library().unwrap();

@@ -7,7 +7,7 @@ mod idempotency;
 mod idle_connections;
 mod invoices;
 mod message_threads;
-mod parcels;
+pub mod parcels;
 mod recipients;
 mod restore;
 mod retention_wording;
@@ -230,6 +230,7 @@ fn a_connector_follows_the_feed_and_a_purge_waits_for_its_word() {
         shop.call(key, "POST /v1/feed/done", json!({ "cursor": cursor }))
             .status
     };
+    assert!(shop.get(&crm, "/v1/feed?after=&limit=&wait=")["items"].is_array());
     let late = shop.get(&crm, &format!("/v1/feed?after={early}"));
     assert_eq!(
         (&late["items"], &late["restarted"]),

@@ -36,7 +36,8 @@ const SERVE: &str = "GET /customers/{id}/ask, POST /customers/{id}/ask, POST /cu
     GET /connect/{id}/code, POST /connect/{id}/words, POST /connect/{id}/stop, GET /requests, GET /requests/received, \
     GET /requests/earlier, GET /shop/quote-requests, GET /shop/quote-requests/{id}, GET /customers/{id}/passed, \
     POST /customers/{id}/passed, POST /customers/{id}/ready, POST /counter/served, \
-    GET /parcel, POST /parcel, GET /parcel/shown, POST /parcel/give-back, \
+    GET /parcel, POST /parcel, GET /parcel/label, POST /parcel/label, \
+    GET /parcel/shown, POST /parcel/give-back, \
     POST /customers/{id}/age, GET /messages, GET /messages/{id}, POST /messages/{id}, \
     POST /messages/{id}/done, POST /messages/{id}/mute, POST /messages/{id}/unmute";
 const NOT_EVEN_THE_OWNER: &str = "/lock /first /link /settings/passphrase /settings/words /settings/restart \

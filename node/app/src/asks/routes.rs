@@ -15,7 +15,6 @@ use allod_protocol::{
         postal,
     },
     operations::view,
-    sharing::lending::default_order_mode,
     sharing::{ask::ListAnswerable, terms::choice::PlannedGrant},
     step::command::{
         self, AskDirection, AskState, AskView, FieldView, Lending, OnMissingField, PairingAsk,
@@ -183,7 +182,6 @@ async fn ask_detail(api: Api, request: ShowAsk) -> Reply<AskDetailJson> {
         if let Some(record) = address {
             if ask.order.is_some() {
                 replace_name(&api, &record, &mut values).await?;
-                detail.ask.mode = default_order_mode(ask.mode, &record).into();
             }
             replace_address(&api, &ask, record, &mut values).await?;
         }

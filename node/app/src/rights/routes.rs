@@ -35,12 +35,12 @@ pub fn routes() -> Routes {
 /// Handles `POST /v1/rights`.
 async fn request_right(api: Api, request: RequestRight) -> Reply<SentRequestJson> {
     let peer = resolve_petname(&api, request.who).await?;
-    api.answer(rights::SendRequest {
+    api.answer(rights::SendNewRequest(rights::SendRequest {
         peer,
         right: request.right.into(),
         paths: request.paths,
         text: request.text,
-    })
+    }))
     .await
 }
 

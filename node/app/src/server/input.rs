@@ -278,10 +278,12 @@ impl Parameters {
             .collect()
     }
 
-    /// Parses a parameter that may occur only once. `expected` describes its type in the error.
+    /// Parses a parameter that may occur only once. An empty one counts as absent. `expected`
+    /// describes its type in the error.
     pub fn parse<T: FromStr>(&self, name: &str, expected: &str) -> Result<Option<T>, Failure> {
         match &self.all(name)[..] {
             [] => Ok(None),
+            [text] if text.is_empty() => Ok(None),
             [text] => text
                 .parse()
                 .map(Some)
@@ -290,11 +292,8 @@ impl Parameters {
         }
     }
 
-    /// Returns a parameter that may occur only once. An empty one counts as absent.
     fn optional(&self, name: &str) -> Result<Option<String>, Failure> {
-        Ok(self
-            .parse::<String>(name, "a text")?
-            .filter(|value| !value.is_empty()))
+        self.parse(name, "a text")
     }
 
     fn required(&self, name: &str) -> Result<String, Failure> {

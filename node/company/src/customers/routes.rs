@@ -19,6 +19,7 @@ use allod_protocol::{
     exchanges::rights::Request,
     model::{id::RelationshipId, purpose::Purpose},
     peer::case::{Case, CaseTable},
+    sharing::parcels::CountOpenOrders,
     sharing::purges::ListPendingPurges,
     step::{
         command::{Page, PeerState, PersonView, Usage},
@@ -64,6 +65,7 @@ pub fn routes() -> Routes {
     routes!("customers", [customer_table, customer_order, customer_news])
         .merge(super::downloads::routes())
         .merge(super::names::routes())
+        .merge(super::numbers::routes())
         .merge(super::queue::routes())
 }
 
@@ -162,18 +164,22 @@ async fn local_table(
     }
 
     let views = read_for_table(api, &people, filter).await?;
+    let listed = views.iter().map(|view| view.id).collect();
+    let open_orders = api.output(CountOpenOrders(listed)).await?;
     let roster = roster::lock_including(api, people.clone()).await?;
     let now = api.now();
     let mut items = Vec::new();
-    for view in views
+    for (view, open_orders) in views
         .iter()
-        .filter(|view| roster.still_matches(filter, view))
+        .zip(open_orders)
+        .filter(|(view, _)| roster.still_matches(filter, view))
     {
         let contact = contacts
             .remove(&view.id)
             .map(|(record, fields)| OwnContactJson { record, fields });
         items.push(ListedCustomerJson {
             contact,
+            open_orders: (open_orders > 0).then_some(open_orders),
             ..customer_row(&roster, view, COLUMN_VALUES_MAX)
         });
     }

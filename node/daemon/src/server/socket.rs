@@ -32,7 +32,7 @@ use futures::FutureExt;
 use hyper::{body::Incoming, server::conn::http1, service::service_fn};
 use hyper_util::rt::{TokioIo, TokioTimer};
 use tokio::{
-    io::{AsyncRead, AsyncWrite, AsyncWriteExt},
+    io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt},
     sync::{Notify, watch},
     task::JoinSet,
     time::sleep,
@@ -187,7 +187,15 @@ async fn reject_other_user(mut stream: local_socket::Stream, limits: ClientLimit
     let body = serde_json::to_string(&error).expect("an error's JSON has string keys only");
     let head = "HTTP/1.1 403 Forbidden\r\ncontent-type: application/json\r\nconnection: close\r\n";
     let response = format!("{head}content-length: {}\r\n\r\n{body}", body.len());
-    let _ = tokio::time::timeout(limits.deadline, stream.write_all(response.as_bytes())).await;
+
+    // A client drops an answer that comes before its request, and one whose connection is reset.
+    let exchange = async {
+        let _ = stream.read(&mut [0; 1]).await?;
+        stream.write_all(response.as_bytes()).await?;
+        stream.shutdown().await?;
+        tokio::io::copy(&mut stream, &mut tokio::io::sink()).await
+    };
+    let _ = tokio::time::timeout(limits.deadline, exchange).await;
 }
 
 /// Answers the requests of one connection, until it ends or the node stops.

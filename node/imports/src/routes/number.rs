@@ -3,10 +3,14 @@
 //! Each row keeps its number in the field `customer_number`, so that it can be linked when its
 //! customer has connected.
 
+use std::collections::HashMap;
+
 use allod_api::{ListColumnJson, file_format::Format};
 use allod_app::server::{Api, Reply};
+use allod_app::{index::with_index, server::input::parse_record_path};
 use allod_core::failure::NodeRefusal;
 use allod_formats::import::Records;
+use allod_protocol::{model::path::RecordPath, step::command::RecordIdentity};
 use allod_protocol::{
     model::{
         path::{FieldName, ID_FIELD},
@@ -15,6 +19,7 @@ use allod_protocol::{
     operations::customer_list::{FindByNumbers, NUMBER_FIELD},
 };
 use allod_text::names::derive_field_name;
+use itertools::Itertools;
 
 /// How many rows are looked through for columns, how many values of each are shown, and how much of
 /// each value.
@@ -105,11 +110,20 @@ pub(super) async fn link_to_customers(
     }
 
     let linked = customers.iter().flatten().count() as u64;
+    let known = find_contacts(api, &numbers).await?;
     let mut customers = customers.into_iter();
     records.edit(|_, item| {
         let Some(number) = number_of(&item.fields) else {
             return;
         };
+        // An item without identities is matched by its path.
+        if let Some(record) = known
+            .get(&number)
+            .filter(|record| record.kind == item.record.kind)
+        {
+            item.record = record.clone();
+            item.identity = RecordIdentity::default();
+        }
         item.fields
             .retain(|(name, _)| name.as_str() != NUMBER_FIELD);
         item.fields.push((
@@ -119,6 +133,21 @@ pub(super) async fn link_to_customers(
         item.about = customers.next().flatten().or(item.about.take());
     });
     Ok(linked)
+}
+
+/// The contact that an earlier import has stored for each of these numbers, whatever else has changed.
+/// A number that several rows or several contacts have names none.
+async fn find_contacts(api: &Api, numbers: &[String]) -> Reply<HashMap<String, RecordPath>> {
+    let in_file = numbers.iter().counts();
+    let stored = with_index(api, |index| index.contact_numbers()).await?;
+
+    let mut known = HashMap::new();
+    for (number, paths) in stored.into_iter().into_group_map() {
+        if let ([path], Some(1)) = (&paths[..], in_file.get(&number)) {
+            known.insert(number, parse_record_path(path)?);
+        }
+    }
+    Ok(known)
 }
 
 /// Returns, for each of `numbers` in order, the full id of the customer with that number, or `None`

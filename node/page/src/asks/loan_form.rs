@@ -29,7 +29,7 @@ use crate::{
         Choice, Field, FormData, PageContext, PageError, Section, Topic,
         address::{AddressChoice, incomplete_tag},
         bdi,
-        field_writing::{ambiguous_date_notes, write_fields},
+        field_writing::{ambiguous_date_notes, find_mistake, write_fields},
         lapse, list_own_details, load_own_details,
         parts::*,
         timestamp_of,
@@ -51,7 +51,7 @@ const DAY_S: u64 = 86_400;
 
 /// The name of the checkboxes. Each value is the selectors of one detail.
 const TICKED: &str = "lend";
-/// The name of the hidden fields that stand for the details which are lent if they are filled in.
+/// The name of the hidden fields that stand for the required details which she has to type.
 const IF_TYPED: &str = "typed";
 
 /// The form for one request.
@@ -115,15 +115,12 @@ impl<'f> LoanForm<'f> {
 
     /// Renders the line that could change her mind, `no`, and the button that lends.
     pub fn render_decision(&self, no: Html) -> Html {
-        let is_phone = self.context.is_phone();
         // A phone is not there to be asked for a value.
-        let is_impossible = is_phone && self.detail.ask.mode == Mode::Reference;
+        let is_impossible = self.context.is_phone() && self.detail.ask.mode == Mode::Reference;
         let line = if is_impossible {
             "page-ask-not-on-phone"
-        } else if is_phone {
-            "phone-lend-line"
         } else {
-            "page-lend-line"
+            lend_line(self.context)
         };
 
         let yes = html! { button #lend disabled[is_impossible] { (say("page-ask-lend")) } };
@@ -247,24 +244,34 @@ impl<'f> LoanForm<'f> {
 
     /// The selectors of each detail that is ticked or filled in. The error says why that is no loan.
     fn chosen_details(&self, sent: &FormData) -> Result<Vec<Vec<String>>, Html> {
-        let split = |detail: &str| Vec::from_iter(detail.split(' ').map(str::to_owned));
-        let is_empty = |detail: &[String]| {
-            if is_own_address(detail) {
-                self.address.is_left_blank(sent)
-            } else {
-                detail.iter().all(|selector| self.is_blank(selector, sent))
-            }
-        };
-
-        let mut chosen = Vec::from_iter(sent.values(TICKED).into_iter().map(split));
-        if let Some(blank) = chosen.iter().find(|detail| is_empty(detail)) {
+        let chosen = ticked_details(sent);
+        if let Some(blank) = chosen.iter().find(|detail| self.is_empty(detail, sent)) {
             let things = list_own_details(blank);
             return Err(say(msg!("page-ask-blank", things)));
         }
 
-        let typed = sent.values(IF_TYPED).into_iter().map(split);
-        chosen.extend(typed.filter(|detail| !is_empty(detail)));
-        Ok(chosen)
+        let mut fields = chosen.iter().flatten();
+        match fields.find_map(|field| find_mistake(field, sent.value(field))) {
+            Some(mistake) => Err(say(mistake)),
+            None => Ok(chosen),
+        }
+    }
+
+    fn is_empty(&self, detail: &[String], sent: &FormData) -> bool {
+        if is_own_address(detail) {
+            self.address.is_left_blank(sent)
+        } else {
+            detail.iter().all(|selector| self.is_blank(selector, sent))
+        }
+    }
+
+    /// The first field of a chosen detail that is empty or can't be right. An address marks its own.
+    fn find_wrong_field(&self, sent: &FormData) -> Option<String> {
+        let chosen = ticked_details(sent);
+        let blank = chosen.iter().find(|detail| self.is_empty(detail, sent));
+        let is_wrong = |field: &&String| find_mistake(field, sent.value(field)).is_some();
+        let wrong = chosen.iter().flatten().find(is_wrong);
+        blank.and_then(|detail| detail.first()).or(wrong).cloned()
     }
 
     /// What the form shows of one selector. For a line of her address, that is all her addresses.
@@ -366,7 +373,7 @@ impl<'f> LoanForm<'f> {
     /// Renders a detail's checkbox, and fields for what it lacks. It starts ticked only if it is
     /// required and not sensitive, and if the person has typed, or will type, all that it would
     /// lend. If she has none of a required detail yet, typing takes the place of the tick, for a
-    /// sensitive one too.
+    /// sensitive one too. A form that comes back has the checkbox, so that she can lend without it.
     fn render_detail(&self, index: usize, sent: Option<&FormData>) -> Html {
         let (group, is_required) = &self.groups[index];
         let selectors = group.selectors.join(" ");
@@ -375,13 +382,16 @@ impl<'f> LoanForm<'f> {
         let is_guessed = missing
             .iter()
             .any(|field| !self.similar_value(field).is_empty());
-        let is_typed_only =
-            *is_required && !is_guessed && group.value.is_empty() && self.is_all_missing(group);
+        let is_left_out = sent.is_some_and(|sent| self.is_empty(&group.selectors, sent));
+        let has_none = group.value.is_empty() && self.is_all_missing(group);
+        let is_typed_only = *is_required && !is_guessed && has_none && !is_left_out;
         let fields = html! {
             @if is_address { (self.render_address(&group.selectors, sent)) }
             @for field in &missing {
                 @let typed = sent.map_or_else(|| self.similar_value(field), |sent| sent.value(field));
-                (Field::for_path(field, field_name(field, is_typed_only && group.is_sensitive()), typed))
+                @let label = field_name(field, is_typed_only && group.is_sensitive());
+                @let is_wrong = sent.is_some_and(|sent| self.find_wrong_field(sent).as_ref() == Some(*field));
+                (Field::for_path(field, label, typed).render_invalid_if(is_wrong))
             }
         };
 
@@ -485,6 +495,23 @@ impl<'f> LoanForm<'f> {
             (card(html! { (conditions) (other_day_field(typed("day"))) (updates) (fold("page-ask-risks", risks)) }))
             @if basic.is_none() && let Some(under) = under { (terms::going_with(under, &ask.peer, &ask.recipients)) }
         }
+    }
+}
+
+/// The selectors of each detail that a form has ticked, or has her type.
+fn ticked_details(sent: &FormData) -> Vec<Vec<String>> {
+    let split = |detail: &str| Vec::from_iter(detail.split(' ').map(str::to_owned));
+    let ticked = [TICKED, IF_TYPED].map(|name| sent.values(name));
+    ticked.into_iter().flatten().map(split).collect()
+}
+
+/// The id of the line above a button that lends. A browser that has not promised to keep its storage
+/// may be a private tab, which no page can find out.
+pub fn lend_line(context: &PageContext) -> &'static str {
+    match context.page.host().phone() {
+        None => "page-lend-line",
+        Some(phone) if phone.browser().is_lasting => "phone-lend-line",
+        Some(_) => "phone-lend-line-private",
     }
 }
 

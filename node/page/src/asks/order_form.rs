@@ -11,7 +11,7 @@ use maud::{Html, html};
 
 use self::destination::{Destination, NAME};
 use super::{
-    loan_form::{LoanForm, purpose_fact, render_namesake},
+    loan_form::{LoanForm, lend_line, purpose_fact, render_namesake},
     shown::{self, Shown},
 };
 use crate::{
@@ -128,11 +128,7 @@ impl<'f> OrderForm<'f> {
 
     /// Renders the line that could change her mind, `no`, and the button that lends.
     pub fn render_decision(&self, no: Html, yes: &'static str) -> Html {
-        let line = if self.context.is_phone() {
-            "phone-lend-line"
-        } else {
-            "page-lend-line"
-        };
+        let line = lend_line(self.context);
         decision(line, no, html! { button #lend { (say(yes)) } })
     }
 

@@ -218,6 +218,7 @@ fn render_unlisted(customers: &CustomerNewsJson) -> Html {
 
 fn render_first_steps(context: &PageContext) -> Html {
     let ways = html! {
+        @if context.is_owner() { (way("/shop/recipients", "customers-way-carrier", "customers-way-carrier-how")) }
         (way("/code", "customers-way-code", "customers-way-code-how"))
         @if context.is_owner() { (way("/import", "customers-way-list", "customers-way-list-how")) }
     };

@@ -286,3 +286,11 @@ fn render_connection(
         .part(labels::render_rename(context, peer))
         .to_html()
 }
+
+/// The name of the box with which staff say that what looks like a slip is none.
+const CONFIRMED: &str = "confirmed";
+
+/// Renders that box. Its value is what was doubted, so that it confirms nothing else.
+fn confirmation(doubted: &str) -> Html {
+    crate::framework::Choice::checkbox(CONFIRMED, CONFIRMED, doubted).label("page-serve-is-right")
+}

@@ -227,9 +227,10 @@ fn render_lent(customer: &ListedCustomerJson) -> Html {
         } @else if let Some(loan) = customer.lapsed.first() {
             (lapse::state_tag(timestamp_of(&loan.lapses)))
             span.hint { (locale().day(&loan.lapses)) }
-        } @else if customer.lent.is_empty() {
+        } @else if customer.lent.is_empty() && customer.open_orders.is_none() {
             (muted_text("page-has-nothing"))
         }
+        @if let Some(count) = customer.open_orders { p { (msg!("parcel-open-orders", count)) } }
         @for loan in customer.lent.iter().take(LOANS_SHOWN) { (render_loan(loan)) }
         @if customer.lent.len() > LOANS_SHOWN { p { "…" } }
         @if customer.lent.iter().any(|loan| customer.has_incomplete_address(&loan.purpose)) { (incomplete_tag()) }

@@ -142,7 +142,10 @@ fn render_offers<'o>(offers: impl ExactSizeIterator<Item = &'o OwnOfferJson>) ->
 fn offer_line(offer: &OwnOfferJson) -> TableLine {
     let is_running = offer.ended.is_none() && !offer.closed && !offer.is_won();
     let audience = match (&offer.peer, &offer.quote_request) {
-        (Some(peer), _) => say_about("offers-for-customer", peer),
+        (Some(peer), _) => say(msg!(
+            "offers-for-customer",
+            peer = crate::framework::peer_mention(peer)
+        )),
         (None, Some(_)) => say("offers-for-stranger"),
         (None, None) => selling::category(lang(), category_of(offer).as_str()).to_html(),
     };

@@ -108,11 +108,13 @@ impl AddressForm {
     /// those, but still sends them.
     ///
     /// # Errors
-    /// The sentence that says which line is missing or too long.
+    /// The sentence that says which line is missing, wrong or too long.
     pub fn read(&self) -> Result<Address, Html> {
         if let Some(line) = self.wrong_line() {
             let id = if self.address.get(line).is_empty() {
                 "address-lacks"
+            } else if line == Line::Postcode && self.address.has_wrong_postcode() {
+                "address-wrong-postcode"
             } else {
                 "address-too-long"
             };
@@ -135,7 +137,10 @@ impl AddressForm {
         }
         let is_too_long = |line: &Line| self.address.get(*line).len() > LINE_MAX_BYTES;
         let missing = self.address.missing().first().copied();
-        missing.or_else(|| Line::ALL.into_iter().find(is_too_long))
+        let postcode = self.address.has_wrong_postcode().then_some(Line::Postcode);
+        missing
+            .or(postcode)
+            .or_else(|| Line::ALL.into_iter().find(is_too_long))
     }
 
     fn is_marked(&self, line: Line) -> bool {

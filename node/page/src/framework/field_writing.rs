@@ -107,11 +107,35 @@ fn example_id(type_name: &str) -> Option<&'static str> {
     }
 }
 
+/// The id of the sentence that says why this text can't be the phone number or the email address of a
+/// contact. An empty text is no mistake.
+pub fn find_mistake(path: &str, text: &str) -> Option<&'static str> {
+    let text = text.trim();
+    match split_path(path) {
+        _ if text.is_empty() => None,
+        // The shortest numbers of services have three digits.
+        ("contact", _, "phone") if text.chars().filter(|sign| sign.is_numeric()).count() < 3 => {
+            Some("page-write-phone")
+        }
+        ("contact", _, "email") if !is_email_address(text) => Some("page-write-email"),
+        _ => None,
+    }
+}
+
+fn is_email_address(text: &str) -> bool {
+    let (mailbox, domain) = text.rsplit_once('@').unwrap_or_default();
+    !mailbox.is_empty() && domain.trim_matches('.').contains('.') && !domain.contains([' ', ','])
+}
+
 /// Converts what was typed for the field at `path` to the notation of the API.
 ///
 /// # Errors
 /// The id of the sentence that says how to type it.
 fn normalise_input(path: &str, text: &str) -> Result<String, &'static str> {
+    if let Some(mistake) = find_mistake(path, text) {
+        return Err(mistake);
+    }
+
     match fields::type_at(path) {
         Some(Type::Date) => Ok(typed::normalise_day_first(text).unwrap_or_else(|| text.to_owned())),
         Some(Type::Decimal) => typed::normalise_amount(text, lang()).ok_or("page-write-decimal"),

@@ -5,6 +5,7 @@ use allod_client::ClientError;
 use allod_core::failure::Failure;
 use allod_messages::{Facts, failure::error_json, locale::bdi};
 use allod_protocol::model::refusal::Code;
+use allod_protocol::peer::petname;
 use axum::{
     http::{StatusCode, Uri, header::REFRESH},
     response::{IntoResponse, Redirect, Response},
@@ -454,9 +455,18 @@ pub fn company_page_link(peer: &str) -> Html {
 /// reveal a customer's shard.
 pub fn peer_mention(peer: &str) -> Html {
     if locale().for_company {
-        bdi(peer)
+        bdi(&shown_name(peer))
     } else {
         company_page_link(peer)
+    }
+}
+
+/// A petname as this page writes it where nothing else is known of the peer: "No. 4821" for a
+/// company's `customer-4821`. No customer can give herself such a name.
+pub fn shown_name(peer: &str) -> String {
+    match petname::number_in(peer).filter(|_| locale().for_company) {
+        Some(number) => allod_messages::customers::short_number(&locale(), number),
+        None => peer.to_owned(),
     }
 }
 

@@ -378,6 +378,16 @@ fn message_id(entry: &EntryJson) -> Option<&'static str> {
         ("log-cells", Sent) if text_fact(entry, "changed") == "address" => "page-happened-moved",
         ("log-revoked", Sent) => "page-happened-taken-back",
         ("log-revoked", Received) => "page-happened-took-back",
+        ("log-ended-by-restore", Sent) => "page-happened-ended-by-restore",
+        ("log-ended-automatically", Sent) => "page-happened-ended-by-allod",
+        ("log-ended-by-restore" | "log-ended-automatically" | "log-end-repeated", Received) => {
+            "page-happened-loan-ended"
+        }
+        ("log-closed-by-restore", Sent) => "page-happened-closed-by-restore",
+        ("log-closed-automatically", Sent) => "page-happened-closed-by-allod",
+        ("log-closed-by-restore" | "log-closed-automatically" | "log-close-repeated", Received) => {
+            "page-happened-closed"
+        }
         ("log-order-ended", Sent) => "page-happened-order-ended",
         ("log-gift", Received) => "page-happened-gift",
         ("log-gift-stopped", Received) => "page-happened-gift-stopped",
@@ -452,9 +462,15 @@ fn list_details_for(id: &str, selectors: &[&str]) -> Html {
         | "page-happened-lent"
         | "page-happened-rule-lent" => list_held_details(selectors),
         "page-happened-took-back" => list_groups(selectors, name_as_theirs),
-        "page-happened-lent-you" | "page-happened-you-gave-back" => list_peer_details(selectors),
+        "page-happened-lent-you" | "page-happened-you-gave-back" | "page-happened-loan-ended" => {
+            list_peer_details(selectors)
+        }
         // A standing gift names each column of a kind.
-        "page-happened-gift" if selectors.iter().all(is_column) => list_kinds(selectors),
+        "page-happened-gift" | "page-happened-gift-refused" | "page-happened-gift-stopped"
+            if selectors.iter().all(is_column) =>
+        {
+            list_kinds(selectors)
+        }
         _ => list_own_details(selectors),
     }
 }

@@ -18,8 +18,9 @@ use super::{Page, Routes, document::no_session_screen, employee::Employee};
 
 /// How often an open page refreshes if there are other shards, whose events do not come here.
 const SHARD_POLL_INTERVAL: Duration = Duration::from_secs(4);
-/// By default nginx closes a stream after 60 seconds of silence.
-const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(25);
+/// An employee's login is checked at each of these, so a removed one's screen soon goes blank. By
+/// default nginx closes a stream after 60 seconds of silence.
+const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(5);
 
 /// The route of the event stream.
 pub fn routes() -> Routes {
@@ -52,7 +53,7 @@ async fn event_stream(
     let changes = changes.map(Some).chain(stream::once(ready(None)));
     let merged = stream::select(changes, shard_polls(page.clone()).map(Some));
     let merged = stream::select(merged, keep_alives(page.clone()).map(Some));
-    let merged = stream::select(merged, refreshes_on_lock(&page).map(Some));
+    let merged = stream::select(merged, refreshes_of_page(&page).map(Some));
     let events = merged
         .take_while(|event| ready(event.is_some()))
         .filter_map(ready)
@@ -63,10 +64,10 @@ async fn event_stream(
     ([("x-accel-buffering", "no")], Sse::new(events)).into_response()
 }
 
-/// Asks for a refresh each time that the node is locked, so that no screen goes on showing personal
-/// data.
-fn refreshes_on_lock(page: &Page) -> impl Stream<Item = Event> + use<> {
-    stream::unfold(page.0.lock_signal.subscribe(), |mut signal| async move {
+/// Asks for a refresh after each form, and each time that the node is locked, so that no screen goes
+/// on showing personal data.
+fn refreshes_of_page(page: &Page) -> impl Stream<Item = Event> + use<> {
+    stream::unfold(page.0.refresh_signal.subscribe(), |mut signal| async move {
         signal.changed().await.ok()?;
         Some((refresh_event(), signal))
     })

@@ -98,6 +98,28 @@ impl OpenGrants {
         }
     }
 
+    /// The grants that lend a value which last changed at this time: all but the copies that were
+    /// lent once before it.
+    #[must_use]
+    pub fn lending_value_of(&self, changed_at: Option<Timestamp>) -> Self {
+        let has_it =
+            |grant: &&Arc<GrantJson>| grant.mode != Mode::Once || Some(grant.from.0) >= changed_at;
+        Self {
+            grants: self.grants.iter().filter(has_it).cloned().collect(),
+            overview: self.overview.clone(),
+        }
+    }
+
+    /// The grants that have lent the address in this record once, and so keep it if it changes.
+    #[must_use]
+    pub fn keeping_address(&self, record: &str) -> Vec<&GrantJson> {
+        let street = format!("{record}/street");
+        let keeps = |grant: &&GrantJson| {
+            grant.mode == Mode::Once && selector_delivering(grant, &street).is_some()
+        };
+        self.grants.iter().map(Arc::as_ref).filter(keeps).collect()
+    }
+
     /// Splits one company's grants so that each part lends one address at most. The first part also
     /// has all that is no line of the person's address.
     #[must_use]

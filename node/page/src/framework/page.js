@@ -78,9 +78,14 @@ function enhance(browser) {
   // Rows must not move under an open menu, so a newer page waits until it closes. Lent values never wait, since they
   // may have been taken back.
   const lentValues = (root) => [...root.querySelectorAll("[data-refresh] mark")].map((one) => one.textContent).join();
-  let waiting = null;
+  let [waiting, isPressed] = [null, false];
+  // Nor may a button move between a finger's touch and its click, which would lose the tap.
+  on(main, "pointerdown", () => (isPressed = true));
+  for (const type of ["pointerup", "pointercancel"]) {
+    on(window, type, () => setTimeout(() => ((isPressed = false), waiting && show(waiting)), 100));
+  }
   function show(page) {
-    if (openMenu() && lentValues(main) === lentValues(page)) {
+    if ((openMenu() || isPressed) && lentValues(main) === lentValues(page)) {
       waiting = page;
       return;
     }
@@ -268,13 +273,20 @@ if (document.querySelector("main#page")) {
     // A browser has six connections for all tabs, so only a page that is in sight listens.
     listen(look, stopped) {
       let live;
+      // An employee whose login has ended must not keep a screen that never refreshes.
+      const refused = async () => {
+        look();
+        if (!document.querySelector("form[action^='/sign-out']")) return;
+        const answer = await fetch("/help", { headers: { "x-by-itself": "1" } });
+        if (answer.redirected || [401, 403].includes(answer.status)) location.replace("/");
+      };
       const listen = () => {
         live?.close();
         if (document.hidden) return;
         live = new EventSource("/live");
         live.addEventListener("news", look);
         live.onopen = () => (stopped(false), look());
-        live.onerror = () => (live.readyState === EventSource.CLOSED ? look() : stopped(true));
+        live.onerror = () => (live.readyState === EventSource.CLOSED ? refused() : stopped(true));
       };
       document.addEventListener("visibilitychange", listen);
       listen();

@@ -180,6 +180,10 @@ async fn show(context: PageContext, person: String) -> PageResult {
             receipt.show_open_request(check_in, "page-receipt-terms-answered")
         }
         Some(CheckInState::Unanswered) => receipt.show_unanswered(),
+        // She still shows her number at the counter for what she lends.
+        Some(CheckInState::TakenBack) if !receipt.loans.grants.is_empty() => {
+            receipt.show_running().await
+        }
         Some(CheckInState::TakenBack) => receipt.show_taken_back(check_in).await,
         Some(CheckInState::GivenBack) => receipt.show_ended(given_back(check_in)),
         Some(CheckInState::NotLent) | None => {
@@ -266,7 +270,7 @@ impl Receipt<'_> {
             @let lapses = lapse::first(&self.loans.grants);
             @if is_relayed { (lapse::line(lapses)) } @else { (lapse::line_for_lender(context, lapses)) }
             @if let Some(obstacle) = self.obstacle() { (obstacle) }
-            (self.reconnect_link())
+            @if is_relayed { (self.reconnect_link()) }
             (context.section(Section::OnReceipt(self.company)).await?)
             (decision(Html::default(), self.take_back_button(), done_button()))
         })

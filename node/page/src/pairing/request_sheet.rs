@@ -13,7 +13,8 @@ use allod_api::{
     Url,
 };
 use allod_messages::Message;
-use allod_protocol::step::command::PeerState;
+use allod_protocol::step::command::{Mode, PeerState};
+use itertools::Itertools;
 use maud::{Html, html};
 
 use self::order_sheet::OrderSheet;
@@ -176,13 +177,16 @@ pub fn render_stranger(preview: &PreviewJson) -> Html {
 async fn show(context: PageContext, id: String) -> PageResult {
     let sheet = Sheet::load(&context, &id).await?;
     let company = sheet.company.as_ref();
-    if company.is_some_and(|company| company.state == PeerState::Restored) {
-        return checkout::redirect_or_offer(&context, sheet.is_from_checkout(), resume::HERE);
+    if let Some(company) = company.filter(|company| company.state == PeerState::Restored) {
+        return show_restored(&context, &sheet, company).await;
     }
     if let Some(peer) = &sheet.preview.unproven {
         return show_unproven(&context, &sheet, &context.load_peer(peer).await?);
     }
     if let Some(order) = OrderSheet::of(&context, &sheet) {
+        if order.may_have_other_home() {
+            return order.ask_for_other_home();
+        }
         return order.show(None).await;
     }
 
@@ -192,6 +196,23 @@ async fn show(context: PageContext, id: String) -> PageResult {
         }
         _ => show_arrival(&context, &sheet).await,
     }
+}
+
+/// Says what a restored person waits for before she can lend to this company again. It changes into
+/// the company's request by itself.
+async fn show_restored(context: &PageContext, sheet: &Sheet, company: &PeerJson) -> PageResult {
+    let Some(wait) = resume::describe_wait_at(context, company).await? else {
+        return checkout::redirect_or_offer(context, sheet.is_from_checkout(), resume::HERE);
+    };
+
+    let title = msg!("restore-not-yet", peer = &company.peer);
+    let no = checkout::back_to_type_button(&sheet.preview)
+        .unwrap_or_else(|| secondary_button_to("/", "page-back-today"));
+    context.sheet(&title).show(html! {
+        (headline(title))
+        div #waiting role="status" { (Notice::new(Icon::Clock, wait)) }
+        (decision(Html::default(), no, Html::default()))
+    })
 }
 
 /// Says that a code claims to be that of a known company, which has not confirmed it. A thief of
@@ -245,6 +266,7 @@ async fn show_request(
         @if !preview.lent.is_empty() {
             (footnote(msg!("page-check-in-has-too", things = list_held_details(&preview.lent))))
         }
+        (render_copies(context, sheet).await?)
         (render_namesake(preview.namesake.as_ref()))
         (context.section(Section::BeforeLending(&preview.hosts())).await?)
         (sheet.render_account_choice())
@@ -266,6 +288,22 @@ async fn show_request(
             div data-still { (context.form(path(&preview.id), fields)) }
             (render_relay_help(preview))
         })
+}
+
+/// Says what a known company has of loans without updates, for which it asks again.
+async fn render_copies(context: &PageContext, sheet: &Sheet) -> Result<Html, PageError> {
+    let Some(company) = &sheet.company else {
+        return Ok(Html::default());
+    };
+    let mut loans = context.load_given_grants(Some(&company.id)).await?;
+    loans.retain(|loan| loan.is_open() && loan.mode == Mode::Once && loan.parcel.is_none());
+
+    let copied = Vec::from_iter(loans.iter().flat_map(|loan| &loan.selectors).unique());
+    Ok(html! {
+        @if let Some(day) = loans.iter().map(|loan| loan.from.0).max() {
+            (footnote(msg!("page-check-in-has-copy", things = list_held_details(&copied), day)))
+        }
+    })
 }
 
 /// Whether a link has led somebody here who has no Allod in this browser.
@@ -373,7 +411,7 @@ async fn show_arrival(context: &PageContext, sheet: &Sheet) -> PageResult {
         (sheet.render_notices(context))
         (has)
         (render_namesake(preview.namesake.as_ref()))
-        (context.form(path(&preview.id), fields))
+        div data-still { (context.form(path(&preview.id), fields)) }
         (render_relay_help(preview))
     })
 }

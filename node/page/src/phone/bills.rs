@@ -171,7 +171,7 @@ async fn bill_screen(context: PageContext, id: String) -> PageResult {
         (header)
         (render_notices(bill))
         (render_figures(bill))
-        @if let Some(transfer) = &bill.transfer { (transfer::render(transfer)) }
+        @if let Some(transfer) = &bill.transfer { (transfer::render(&context, transfer)) }
         (details)
         @if bill.accepted { (render_paid_form(&context, bill)) } @else { (render_question(&context, bill)) }
     })

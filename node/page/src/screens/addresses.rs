@@ -1,7 +1,7 @@
 //! Screens that change an address in one step, lend another one in place of a loan's, and lend the
 //! lines that a loan lacks.
 
-use allod_api::{CompleteAddress, GrantJson, ReplaceAddress, SetAddress, ShowGrant, Url};
+use allod_api::{CompleteAddress, GrantJson, ReplaceAddress, SetAddress, ShowGrant, Text, Url};
 use allod_messages::fields::{self, ME, address_in, field_label, split_path};
 use allod_protocol::model::postal::{ADDRESS_KIND, has_addresses};
 use allod_text::address::{Address, Line};
@@ -23,6 +23,8 @@ use crate::{
 };
 
 const PATH: &str = "/address";
+/// The field of a saved address that has the name on its parcels.
+const RECIPIENT: &str = "recipient";
 const CHOICE_PATH: &str = "/address/for";
 const COMPLETION_PATH: &str = "/address/complete";
 /// How many loans Today offers to complete at once. Further ones move up as these are completed, and
@@ -91,11 +93,17 @@ pub async fn show_form(
         _ if sent.has("moving") => ("moving-title", "/".to_owned()),
         _ => ("page-thing-address", record_path(record)),
     };
-    let following = OpenGrants::load_all(context).await?.following_changes();
+    let lent = OpenGrants::load_all(context).await?;
+    let following = lent.following_changes();
     let peers = following.address_holders(record);
     let line = html! {
         @if !peers.is_empty() { (locale().say_about_peers("address-goes", &peers)) }
+        (render_keepers(&lent, record))
     };
+    let recipient = load_recipient(context, record).await?;
+    let recipient = recipient
+        .as_deref()
+        .map(|saved| sent.value_or(RECIPIENT, saved));
 
     context.sheet(title).show(html! {
         (headline(title))
@@ -103,11 +111,36 @@ pub async fn show_form(
             (hidden_field("record", record))
             (hidden_field("moving", sent.value("moving")))
             @if is_new { (Field::text("label", "address-label", sent.value("label"))) }
+            @if let Some(name) = recipient { (Field::text(RECIPIENT, "order-recipient", name)) }
             (form)
             (decision(line, secondary_button_to(leave, "page-not-now"), main_button("page-save")))
         }))
         @if !is_new && !sent.has("moving") { (load_history(context, record).await?) }
     })
+}
+
+/// The name on the parcels that go to a saved address, if it has one.
+async fn load_recipient(context: &PageContext, record: &str) -> Result<Option<String>, PageError> {
+    if split_path(record).0 != ADDRESS_KIND {
+        return Ok(None);
+    }
+    let fields = context.load_fields_or_empty(record).await?;
+    let found = fields.iter().find(|it| split_path(&it.path).2 == RECIPIENT);
+    Ok(found.map(|field| field.value.as_text().to_owned()))
+}
+
+/// Says which orders and companies get no change of the address in this record. Each sentence begins
+/// with a space.
+fn render_keepers(lent: &OpenGrants, record: &str) -> Html {
+    html! {
+        @for loan in lent.keeping_address(record).into_iter().take(ITEMS_MAX) {
+            " "
+            @match loan.order_name() {
+                Some(order) => (say(msg!("address-order-keeps", peer = &loan.peer, order))),
+                None => (say_about("address-peer-keeps", &loan.peer)),
+            }
+        }
+    }
 }
 
 /// The card with the earlier values of an address's lines, and the link that removes it.
@@ -160,9 +193,13 @@ async fn save_address(mut context: PageContext, sent: FormData) -> PageResult {
     let record = sent
         .non_empty("record")
         .map_or_else(new_address_record, str::to_owned);
-    let request = SetAddress::new(&record, address.to_map()).label(sent.non_empty("label"));
+    let request = SetAddress::new(&record, address.to_map())
+        .label(sent.non_empty("label"))
+        .recipient(sent.non_empty(RECIPIENT));
     let written = context.call(request).await?;
-    Ok(context.redirect_with_message(record_path(&record), render_saved(&written, &[])))
+    let lent = OpenGrants::load_all(&context).await?;
+    let outcome = html! { (render_saved(&written, &[])) (render_keepers(&lent, &record)) };
+    Ok(context.redirect_with_message(record_path(&record), outcome))
 }
 
 /// A loan whose address can be replaced, with her addresses.

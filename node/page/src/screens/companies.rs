@@ -189,7 +189,7 @@ fn state_tag(peer: &PeerJson) -> Option<Html> {
         Some(PeerState::Frozen) => (Tone::Bad, "page-company-is-frozen"),
         Some(PeerState::Restored) => (Tone::Ask, "page-company-is-paused"),
         Some(PeerState::Pending) => (Tone::Plain, "page-company-is-pending"),
-        _ if !peer.is_within_reach() => (Tone::Plain, "page-company-is-away"),
+        _ if peer.is_out_of_reach() => (Tone::Plain, "page-company-is-away"),
         _ if !peer.concerns.is_empty() => (Tone::Doubt, "page-company-has-concerns"),
         _ => return None,
     };

@@ -10,6 +10,7 @@ use allod_messages::{
     insights::figures::day_title,
     record_text::text_in,
 };
+use allod_protocol::model::time::Timestamp;
 use allod_protocol::{
     model::{postal::has_addresses, value::Type},
     record::labels::THEIR_LABELS,
@@ -24,7 +25,7 @@ use crate::{
         Field, LINES_PER_PAGE, OpenGrants, PageContext, PageError, PageResult, ReplaceableScreen,
         Routes, Section, Tab, address::address_block, bdi, call_with_index, labelled_control,
         load_own_details, load_versions, marked, parts::*, record_path, record_summary, redirect,
-        removal_path, revoke_path, selector_covers,
+        removal_path, revoke_path, selector_covers, timestamp_of,
     },
     screens::{
         addresses,
@@ -112,7 +113,14 @@ fn render_own_details(details: &[FieldJson], grants: &OpenGrants, register: &[Co
     let is_held_by =
         |companies: &[CompanyJson], field: &FieldJson| holders_among(companies, field).sure > 0;
     let is_marked = |path: &String| {
-        !grants.holders(path).is_empty()
+        let field = details.iter().find(|field| field.path == *path);
+        let current = grants.lending_value_of(field.and_then(|field| timestamp_of(&field.at)));
+        let has_moved = fields::is_of_address(path)
+            && grants
+                .lending_value_of(address_changed_at(details))
+                .address_holders(ME)
+                .is_empty();
+        (!current.holders(path).is_empty() && !has_moved)
             || details
                 .iter()
                 .any(|field| field.path == *path && is_held_by(register, field))
@@ -380,7 +388,7 @@ async fn render_values(
     let mut technical = Vec::new();
     for (field, holders) in page.iter().zip(holders) {
         let row = if is_address(record, &address) && fields::is_of_address(&field.path) {
-            render_address(context, record, &address, grants, holders)
+            render_address(context, record, fields, grants, holders)
         } else {
             render_value(context, field, grants, holders)
         };
@@ -421,13 +429,16 @@ pub fn is_address(record: &str, address: &Address) -> bool {
 fn render_address(
     context: &PageContext,
     record: &str,
-    address: &Address,
+    lines: &[FieldJson],
     grants: &OpenGrants,
     unconnected: Holders,
 ) -> Row {
     let label = say_text("page-thing-address");
+    let address = &fields::address_in(lines);
     let peers = grants.address_holders(record);
-    let value = if peers.len() + unconnected.sure > 0 {
+    let current = grants.lending_value_of(address_changed_at(lines));
+    let current = current.address_holders(record);
+    let value = if current.len() + unconnected.sure > 0 {
         marked(address_block(address))
     } else {
         address_block(address)
@@ -449,7 +460,7 @@ fn render_address(
     let street = format!("{record}/street");
     let recipients = grants.recipients(|selector| selector_covers(selector, &street));
     let holders = html! {
-        (render_holders_link(&street, peers.len(), unconnected))
+        (render_holders_link(&street, current.len(), peers.len(), unconnected))
         @for peer in peers.iter().take(HOLDERS_SHOWN) {
             @let path = grants.address_revoke_path(peer, record);
             " · " (link_to(path, say_about("page-take-back-from", peer)))
@@ -489,7 +500,11 @@ fn render_value(
     let label = field_label(&locale(), kind, name);
     let value = fields::format_field(&locale(), field);
     let peers = grants.holders(path);
-    let value = if peers.len() + unconnected.sure > 0 {
+    let current = grants
+        .lending_value_of(timestamp_of(&field.at))
+        .holders(path)
+        .len();
+    let value = if current + unconnected.sure > 0 {
         marked(&value)
     } else {
         bdi(&value)
@@ -512,7 +527,7 @@ fn render_value(
 
     let recipients = grants.recipients(|selector| selector_covers(selector, path));
     let holders = html! {
-        (render_holders_link(path, peers.len(), unconnected))
+        (render_holders_link(path, current, peers.len(), unconnected))
         @for (peer, _) in peers.iter().take(HOLDERS_SHOWN) {
             " · " (link_to(revoke_path(peer, std::slice::from_ref(path)), say_about("page-take-back-from", peer)))
         }
@@ -522,18 +537,41 @@ fn render_value(
     })
 }
 
-/// Renders how many companies have a value, as a link to them. Without any, it renders as nothing.
-fn render_holders_link(path: &str, peer_count: usize, unconnected: Holders) -> Html {
+/// Renders how many companies have a value, and how many an earlier one, as links to them. Of
+/// `peer_count` companies with a loan, `current_count` have this value.
+fn render_holders_link(
+    path: &str,
+    current_count: usize,
+    peer_count: usize,
+    unconnected: Holders,
+) -> Html {
+    let outdated_count = peer_count - current_count;
     let counts = [
-        ("page-have", peer_count + unconnected.sure),
+        ("page-have", current_count + unconnected.sure),
         ("page-having-may", unconnected.maybe),
-        ("page-having-earlier", unconnected.earlier),
+        ("page-having-earlier", outdated_count + unconnected.earlier),
     ];
+    let counts = counts
+        .into_iter()
+        .filter(|(_, count)| *count > 0)
+        .enumerate();
+    let shown = counts.filter(|(place, (id, _))| {
+        *place == 0 || (outdated_count > 0 && *id == "page-having-earlier")
+    });
     html! {
-        @if let Some((id, count)) = counts.into_iter().find(|(_, count)| *count > 0) {
+        @for (place, (id, count)) in shown {
+            @if place > 0 { " · " }
             (link_to(Url::new("/companies").with_param("has", path), msg!(id, count)))
         }
     }
+}
+
+/// When the last line of the address among these fields was changed.
+fn address_changed_at(fields: &[FieldJson]) -> Option<Timestamp> {
+    let lines = fields
+        .iter()
+        .filter(|field| fields::is_of_address(&field.path));
+    lines.filter_map(|line| timestamp_of(&line.at)).max()
 }
 
 /// Adds the forms for a further value to a record's card.

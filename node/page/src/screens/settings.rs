@@ -103,9 +103,15 @@ async fn render_backups(
     let recent = Duration::from_secs(86_400) * allod_api::BACKUP_RECENT_DAYS;
     let is_overdue =
         !at_relay.is_healthy() && last_backup.is_none_or(|at| time_text::now().since(at) >= recent);
+    // A phone's backup is of no use without its words, so that button first leads to them.
+    let needs_words = context
+        .page
+        .host()
+        .phone()
+        .is_some_and(|phone| !phone.has_sheet());
     let download = html! {
         form method="post" action=(context.form_action("/settings/copy")) data-download {
-            button.quiet { (say("page-copy-do")) }
+            button.quiet { (say(if needs_words { "page-copy-words-first" } else { "page-copy-do" })) }
         }
     };
 

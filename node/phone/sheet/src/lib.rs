@@ -26,10 +26,17 @@ pub async fn draw(
     lang: String,
     region: String,
     is_first_visit: bool,
+    is_iphone_tab: bool,
 ) -> Option<String> {
     allod_phone_environment::attach(web);
+    let request = Request::fetch(&text).await?;
+    // The app first asks whether her own Allod is on the Home Screen.
+    if request.is_checkout && is_first_visit && is_iphone_tab {
+        return None;
+    }
+
     let sheet = Sheet {
-        request: Request::fetch(&text).await?,
+        request,
         lang: Lang::from_locale(&lang),
         region,
         is_first_visit,

@@ -49,6 +49,10 @@ pub async fn connect(path: &Path) -> io::Result<Stream> {
 
 pub use self::connect as connect_named;
 
+pub fn can_bind(path: &Path) -> bool {
+    std::os::unix::net::UnixListener::bind(path).is_ok() && fs::remove_file(path).is_ok()
+}
+
 pub fn is_listening(path: &Path) -> bool {
     std::os::unix::net::UnixStream::connect(path).is_ok()
 }

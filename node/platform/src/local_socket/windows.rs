@@ -138,6 +138,11 @@ fn require_owner(pipe: Stream, user: &User) -> io::Result<Stream> {
     unsafe_code,
     reason = "the standard library can't ask for a pipe without connecting"
 )]
+/// A named pipe is no file, so any disk will do.
+pub fn can_bind(_: &Path) -> bool {
+    true
+}
+
 pub fn is_listening(path: &Path) -> bool {
     let Ok(name) = read_pipe_name(path).map(win32::wide) else {
         return false;

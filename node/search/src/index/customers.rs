@@ -206,6 +206,15 @@ impl Index {
         paths
     }
 
+    /// The customer number and the path of each contact that has such a number.
+    #[must_use]
+    pub fn contact_numbers(&self) -> Vec<(String, String)> {
+        let numbered = |record: EncodedRecord<'_>| {
+            Some((customer_number(record)?.to_owned(), record.path("contact")))
+        };
+        self.contacts().filter_map(numbered).collect()
+    }
+
     /// The contacts that are about a customer, each with that customer.
     fn linked_contacts(&self) -> impl Iterator<Item = (RelationshipId, EncodedRecord<'_>)> {
         self.contacts()

@@ -77,6 +77,15 @@ impl fmt::Display for Town {
     }
 }
 
+/// How many digits the postcodes of a country have, if they name a town or a district.
+pub(super) fn digits_in(country: &str) -> Option<usize> {
+    let has_country = |countries: &str| countries.split(' ').any(|listed| listed == country);
+    let (_, digits) = SAFE
+        .into_iter()
+        .find(|(countries, _)| has_country(countries))?;
+    Some(digits)
+}
+
 /// A postcode without the part that names a street. It is empty if its country is not listed, or if
 /// its form leaves that part in doubt.
 fn blur(country: &str, postcode: &str) -> String {
@@ -117,9 +126,7 @@ fn blur(country: &str, postcode: &str) -> String {
         return format!("{:0<4}", &compact[..kept]);
     }
 
-    let is_safe = SAFE
-        .iter()
-        .any(|(countries, digits)| is_listed(countries) && compact.len() == *digits);
+    let is_safe = digits_in(country) == Some(compact.len());
     if is_safe && is_number && postcode.is_ascii() {
         postcode.to_owned()
     } else {

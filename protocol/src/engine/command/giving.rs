@@ -407,7 +407,7 @@ fn active_gifts<'g>(
         .max();
     gifts.retain(|gift| gift.is_active(tx.wall()));
 
-    // A refusal holds until somebody at the company makes a new gift of that kind by hand.
+    // A refusal holds until she withdraws it, or staff make a new gift of that kind by hand.
     if refused_at.is_some_and(|at| gifts.iter().all(|gift| gift.not_before <= at)) {
         return Err(Refusal::GiftRefused {
             peer: peer.petname.clone(),

@@ -6,7 +6,7 @@ use crate::{
     peer::{relationship::Relationship, relays, subject},
     sharing::parcels::{self, OrderLoan},
     step::{
-        command::{self, Command, ParcelOutcome, ParcelSearch, Ticket},
+        command::{self, Command, IfOtherOrder, ParcelOutcome, ParcelSearch, Ticket},
         tx::{StepResult, Tx},
     },
 };
@@ -28,6 +28,7 @@ impl EngineState {
         tx: &mut Tx<'_>,
         code: ParcelCode,
         order: &str,
+        if_other: &IfOtherOrder,
         recipient: Option<&str>,
     ) -> StepResult<ParcelOutcome> {
         subject::require_company(tx)?;
@@ -37,7 +38,7 @@ impl EngineState {
         let peer_time = self.sessions.peer_time(peer.id, tx.now.running);
 
         let written_before = tx.write_totals();
-        let outcome = loan.label_for(tx, order, recipient, peer_time)?;
+        let outcome = loan.label_for(tx, order, if_other, recipient, peer_time)?;
         if tx.write_totals() != written_before {
             self.add_to_waiting_list(tx, &peer)?;
         }

@@ -21,6 +21,7 @@ use crate::{
     },
     operations::view,
     peer::{backlog::Backlog, case::Case, log, relationship::Relationship, subject, watch_event},
+    sharing::revocation::revoke_as,
     sharing::{
         delivery, give_back,
         grant::{Ended, Grant},
@@ -41,6 +42,7 @@ use crate::{
         tx::{StepResult, Tx},
     },
     wire::body::Closed,
+    wire::extras::{Automatic, Extras},
 };
 
 impl EngineState {
@@ -138,7 +140,7 @@ impl EngineState {
             if let Some(grant) = Grant::find(tx, peer, id)?
                 && grant.is_lending(tx.wall())
             {
-                self.end_grant(tx, grant)?;
+                self.end_grant(tx, grant, None)?;
             }
         }
         Ok(())
@@ -149,10 +151,11 @@ impl EngineState {
         &mut self,
         tx: &mut Tx<'_>,
         mut grant: Grant,
+        automatic: Option<Automatic>,
     ) -> StepResult<()> {
         let relationship = Relationship::load(tx, grant.relationship)?;
         let indices = grant.live_indexes();
-        revoke(tx, &relationship, &mut grant, &indices)?;
+        revoke_as(tx, &relationship, &mut grant, &indices, automatic)?;
 
         self.schedule_head_renewal(tx, &relationship)?;
         self.expedite_delivery(tx, &relationship)?;
@@ -455,7 +458,7 @@ impl EngineState {
             .into());
         }
 
-        let revoked = self.close_relationship(tx, &mut relationship)?;
+        let revoked = self.close_relationship(tx, &mut relationship, None)?;
         let deliveries = vec![self.revocation_delivery(tx, &relationship)?];
         self.replies.reply_when_delivered(
             tx,
@@ -467,11 +470,12 @@ impl EngineState {
     }
 
     /// Closes a relationship that is neither pending nor closed. Returns the ids of the grants that
-    /// it has revoked.
+    /// it has revoked. The entries say if this is `automatic`, and not its person's act.
     pub(in crate::engine) fn close_relationship(
         &mut self,
         tx: &mut Tx<'_>,
         relationship: &mut Relationship,
+        automatic: Option<Automatic>,
     ) -> StepResult<Vec<String>> {
         if relationship.state == PeerState::Paired {
             // This is the last chance to report pending uses.
@@ -480,12 +484,13 @@ impl EngineState {
         }
 
         queue_sweep(tx, relationship)?;
-        let revoked = end_all_grants(tx, relationship)?;
+        let revoked = end_all_grants(tx, relationship, automatic)?;
         Backlog::load_or_default(tx, relationship.id)?.shred_payloads(tx)?;
         suspended::delete_all(tx, relationship.id)?;
         OwnCheckIn::delete(tx, relationship.id)?;
 
-        log::append(tx, relationship, &Closed {}, None)?;
+        let extras = Extras::from_option(automatic.as_ref());
+        log::append_with_extras(tx, relationship, &Closed {}, &extras, None)?;
         self.expedite_delivery(tx, relationship)?;
         relationship.state = PeerState::Closed;
         relationship.save(tx);
@@ -499,7 +504,11 @@ impl EngineState {
 
 /// Revokes all that we lend to a peer, and drops all that we hold of it. Returns the ids of the
 /// revoked grants.
-fn end_all_grants(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<Vec<String>> {
+fn end_all_grants(
+    tx: &mut Tx<'_>,
+    peer: &Relationship,
+    automatic: Option<Automatic>,
+) -> StepResult<Vec<String>> {
     let mut revoked = Vec::new();
     for mut grant in Grant::load_open_with(tx, peer.id)? {
         if grant.ended.is_some() {
@@ -509,7 +518,7 @@ fn end_all_grants(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<Vec<String
         match grant.direction {
             Direction::Given => {
                 let indices = grant.live_indexes();
-                revoke(tx, peer, &mut grant, &indices)?;
+                revoke_as(tx, peer, &mut grant, &indices, automatic)?;
                 revoked.push(grant.shown_id.to_string());
             }
             Direction::Held => {

@@ -5,11 +5,13 @@
 
 use allod_crypto::{Role, SigningIdentity};
 
+use super::order_ask::{contact_details_for, is_contact_detail};
 use crate::{
     model::{
         codec::Coded,
         id::{AskId, RelationshipId},
         limits::{CARD_MAX_BYTES, CARD_TERMS_MAX, RECIPIENTS_MAX},
+        path::Selector,
     },
     peer::{
         arrival::PlannedAsk,
@@ -134,6 +136,11 @@ fn show_ask(
     source: &CardSource,
 ) -> StoreResult<ShownAsk> {
     let lasts = planned.duration.take();
+    if source.is_checkout {
+        let carriers = recipients::load_for_purpose(tx, planned.purpose.as_str())?;
+        planned.required.extend(contact_details_for(&carriers));
+    }
+
     // Who scans is not known, and the ask is not stored.
     let mut ask = Ask::from_planned(tx, RelationshipId::from_bytes([0; 16]), planned)?;
     ask.id = AskId::from_bytes([0; 16]);
@@ -161,7 +168,8 @@ fn name_invoices(tx: &Tx<'_>, ask: &mut Ask) -> StoreResult<()> {
         && let Err(place) = place
         && let Some(site) = domain::own_name(tx)?
     {
-        let selectors = ask.selectors().cloned().collect();
+        let is_on_invoice = |selector: &&Selector| !is_contact_detail(selector);
+        let selectors = ask.selectors().filter(is_on_invoice).cloned().collect();
         let invoices = Recipient::new(Recipient::INVOICE.to_owned(), site, selectors);
         ask.recipients.insert(place, invoices);
     }

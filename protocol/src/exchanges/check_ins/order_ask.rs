@@ -8,8 +8,23 @@ use crate::{
         time::Timestamp,
     },
     sharing::ask::{self, Ask},
-    step::command::Mode,
+    step::command::{Mode, Recipient},
 };
+
+/// What an order asks for beside a name and an address, if one of the shop's carriers gets it.
+const CONTACT_DETAILS: [&str; 2] = ["contact/me/phone", "contact/me/email"];
+
+pub(super) fn is_contact_detail(selector: &Selector) -> bool {
+    CONTACT_DETAILS.contains(&&*selector.text())
+}
+
+/// The ways to reach a customer that any of these carriers gets.
+#[must_use]
+pub fn contact_details_for(carriers: &[Recipient]) -> Vec<Selector> {
+    let named = || carriers.iter().flat_map(|carrier| &carrier.selectors);
+    let find = |detail: &str| named().find(|selector| selector.text() == detail).cloned();
+    CONTACT_DETAILS.into_iter().filter_map(find).collect()
+}
 
 /// Makes the ask of a checkout's preview that of an order at the time `at`: it follows a move, and
 /// ends within the longest lease. `None` unless it has only stored fields, with a name and an address.

@@ -23,7 +23,7 @@ use crate::{
         agreement, ask,
         ask::Ask,
         grant::{GrantTerms, check_terms},
-        lending::{check_lendable, check_order_terms, default_order_mode},
+        lending::{check_lendable, check_order_terms},
         lent_address,
         terms::{
             NegotiationState, by_card,
@@ -174,7 +174,7 @@ fn plan_order_loan(tx: &Tx<'_>, ask: Ask, tap: &CheckIn) -> StepResult<Loan> {
     let terms = GrantTerms {
         selectors: tap.lend.clone(),
         purpose: ask.purpose.clone(),
-        mode: tap.mode.unwrap_or(default_order_mode(ask.mode, &address)),
+        mode: tap.mode.unwrap_or(ask.mode),
         until: tap.until.or(ask.until),
         lease: ask.lease(),
         ask: Some(ask.id),

@@ -136,6 +136,39 @@ pub struct SendRequest {
     pub text: String,
 }
 
+/// Sends a request unless the same one is still open. A correction may have other values each time,
+/// and is always sent.
+#[derive(Debug)]
+pub struct SendNewRequest(pub SendRequest);
+
+impl Task for SendNewRequest {
+    type Output = RequestView;
+
+    fn run(self, tx: &mut Tx<'_>) -> StepResult<RequestView> {
+        let Self(new) = self;
+        let peer = Relationship::resolve(tx, &new.peer)?;
+        let mut paths = Vec::new();
+        for path in &new.paths {
+            check_path(path)?;
+            paths.push(their_path(tx, &peer, path)?);
+        }
+
+        let is_same = |open: &&Request| {
+            let Requested { right, text, .. } = &open.body;
+            let is_alike = (*right, text, &open.body.paths) == (new.right, &new.text, &paths);
+            is_alike && open.is_ours && !open.is_over() && !open.body.has_corrections()
+        };
+        match Request::load_open_with(tx, peer.id)?.iter().find(is_same) {
+            Some(open) => Err(Refusal::RequestIsOpen {
+                peer: peer.petname,
+                id: open.shown_id.to_string(),
+            }
+            .into()),
+            None => new.run(tx),
+        }
+    }
+}
+
 impl Task for SendRequest {
     type Output = RequestView;
 

@@ -17,13 +17,14 @@ use crate::{
         watch_event,
     },
     sharing::{
-        grant::Grant, grant_case::resend_values, holding, parcels, revocation::revoke, sweeps,
+        grant::Grant, grant_case::resend_values, holding, parcels, revocation::revoke_as, sweeps,
     },
     step::{
         command::{EventKind, Mode, PeerState},
         store::StoreResult,
         tx::{StepResult, Tx},
     },
+    wire::extras::Automatic,
     wire::{
         body::{Closed, Resumed},
         extras::{CounterList, Extras, MailboxList, SpentSweeps},
@@ -64,7 +65,7 @@ pub(crate) fn apply_statement(
     }
     cases::resume(tx, relationship, peer_statement)?;
     if is_own_log_empty && relationship.state == PeerState::Closed {
-        log::append(tx, relationship, &Closed {}, None)?;
+        log::append_repeat(tx, relationship, &Closed {})?;
     }
     if is_own_log_empty {
         let erased_through = rights::last_erasure(tx, relationship.id)?;
@@ -142,7 +143,7 @@ pub(crate) fn end_all_loans(tx: &mut Tx<'_>, peer: &Relationship) -> StepResult<
 
         let indexes = grant.live_indexes();
         if grant.is_ours() {
-            revoke(tx, peer, &mut grant, &indexes)?;
+            revoke_as(tx, peer, &mut grant, &indexes, Some(Automatic::RESTORE))?;
             has_own_ended = true;
         } else {
             holding::end_selectors(tx, peer, &mut grant, &indexes, tx.wall())?;

@@ -2,8 +2,8 @@
 //!
 //! A value counts if its giver and kind were accepted, or if it answers a request of ours. All
 //! others wait. They can be listed and read, but sums, queries and new `*` grants skip them. A
-//! decision belongs to a relationship, not to its name, and outlives its end. Decisions are local
-//! and never sent.
+//! decision belongs to a relationship, not to its name, and outlives its end. A giver learns only of
+//! a refusal, and of its withdrawal.
 
 use serde::{Deserialize, Serialize};
 
@@ -18,6 +18,7 @@ use crate::{
     },
     peer::{
         case::Case,
+        log,
         relationship::{PeerRef, Relationship},
         subject,
     },
@@ -27,7 +28,11 @@ use crate::{
         store::StoreResult,
         table::Key,
         task::Task,
-        tx::{RecordChange, StepResult, Tx},
+        tx::{RecordChange, StepError, StepResult, Tx},
+    },
+    wire::{
+        body::GaveBack,
+        extras::{Extras, RefusalWithdrawn},
     },
 };
 
@@ -286,8 +291,8 @@ pub struct Decision {
     pub accepted: Option<bool>,
 }
 
-/// Accepts or refuses all past and future gifts of one kind from one giver. Repeating a decision
-/// changes nothing.
+/// Accepts or refuses all past and future gifts of one kind from one giver. Repeating a yes tells
+/// the giver again, which may have lost the first in a restore.
 #[derive(Debug)]
 pub struct Decide {
     /// A petname, or a prefix of a relationship's id.
@@ -315,6 +320,10 @@ impl Task for Decide {
 
         let (since, first) =
             load_decision(tx, giver.id, &kind)?.map_or((None, None), |row| (row.since, row.first));
+        if self.accepts {
+            withdraw_refusal(tx, &giver, &kind)?;
+        }
+
         let since = match since {
             _ if !self.accepts => None,
             Some(since) => Some(since),
@@ -332,11 +341,11 @@ impl Task for Decide {
 
         let mut unwanted = Vec::new();
         for grant in Grant::load_open_with(tx, giver.id)? {
-            let has_kind = grant
-                .selectors
-                .iter()
-                .any(|lent| stored_kind(lent.selector.kind()) == kind);
-            if !self.accepts && has_kind && !grant.is_over() && is_unwanted(tx, &grant)? {
+            if !self.accepts
+                && has_kind(&grant, &kind)
+                && !grant.is_over()
+                && is_unwanted(tx, &grant)?
+            {
                 unwanted.push(grant.shown_id);
             }
         }
@@ -348,6 +357,27 @@ impl Task for Decide {
             accepted: Some(self.accepts),
         };
         Ok((decision, unwanted))
+    }
+}
+
+fn has_kind(grant: &Grant, kind: &Kind) -> bool {
+    let mut selectors = grant.selectors.iter();
+    selectors.any(|lent| stored_kind(lent.selector.kind()) == *kind)
+}
+
+/// Tells a giver that it may give this kind again, if we have refused its newest gift of it.
+fn withdraw_refusal(tx: &mut Tx<'_>, giver: &Relationship, kind: &Kind) -> StepResult<()> {
+    let mut gifts = Grant::load_all_with(tx, giver.id)?;
+    gifts.retain(|gift| is_gift(gift) && has_kind(gift, kind));
+    let newest = gifts.iter().max_by_key(|gift| gift.order);
+    let Some(refused) = newest.filter(|gift| gift.given_back && giver.may_notify()) else {
+        return Ok(());
+    };
+
+    let extras = Extras::default().with(&RefusalWithdrawn);
+    match log::append_with_extras(tx, giver, &GaveBack { grant: refused.id }, &extras, None) {
+        Ok(_) | Err(StepError::Refused(Refusal::PeerTooOld { .. })) => Ok(()),
+        Err(error) => Err(error),
     }
 }
 

@@ -69,6 +69,8 @@ pub enum EventKind {
     /// A customer has scanned our code or invitation. It has `peer`, and `id` of the invitation if
     /// there is one.
     CheckedIn,
+    /// Staff have taken customers off the counter's queue.
+    Served,
     /// The receipt of our check-in at a company has changed. It has `peer`, `id` of the peer.
     CheckIn,
     /// A peer has sent a message. It has `peer`.

@@ -279,6 +279,18 @@ impl UnconfirmedPurge {
     }
 }
 
+/// What a read of a parcel code does if that code has served another order.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum IfOtherOrder {
+    /// The customer is asked about the new order.
+    #[default]
+    Ask,
+    /// It is refused with that order's number, so that staff can compare the two first.
+    Refuse,
+    /// This is that order's number, which was mistyped. The new one takes its place.
+    Correct(String),
+}
+
 /// What makes a grant the loan of one order at a web shop.
 #[derive(Clone, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Parcel {

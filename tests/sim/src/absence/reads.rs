@@ -57,6 +57,7 @@ impl Absence {
             let read = command::ReadParcel {
                 code: parcel.code,
                 order: grant.id.to_string(),
+                if_other: command::IfOtherOrder::Ask,
                 recipient: None,
             };
 

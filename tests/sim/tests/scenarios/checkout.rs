@@ -90,6 +90,7 @@ impl WebShop {
         let read = ReadParcel {
             code: check_in.order.as_ref().unwrap().code,
             order: check_in.grants[0].clone(),
+            if_other: command::IfOtherOrder::Ask,
             recipient: None,
         };
         let Ok(ParcelOutcome::Label(parcel)) = self.world.try_run(self.shop, read) else {
@@ -111,7 +112,7 @@ impl WebShop {
 }
 
 #[test]
-fn a_move_changes_only_the_orders_to_her_home_and_a_gift_has_its_recipients_name() {
+fn each_order_follows_its_own_address_and_a_gift_has_its_recipients_name() {
     let mut it = WebShop::new(100_001);
     let first = it.order(HOME);
     let gift = it.order(MUM);
@@ -120,12 +121,15 @@ fn a_move_changes_only_the_orders_to_her_home_and_a_gift_has_its_recipients_name
     assert_eq!(it.label(&first).unwrap(), "Alice, 8 rue Haute");
 
     it.world.run_ok(it.alice, set_address(HOME, PARIS));
+    it.world.run_for(MINUTE);
+    assert_eq!(it.label(&gift).unwrap(), "Mum, 18 Weaver Street");
+
     it.world.run_ok(it.alice, set_address(MUM, LYON));
     it.world.set(it.alice, "address/mum/recipient", "Dad");
     it.world.run_for(MINUTE);
     assert_eq!(it.label(&first).unwrap(), "Alice, 3 rue Basse");
     assert_eq!(it.label(&second).unwrap(), "Alice, 3 rue Basse");
-    assert_eq!(it.label(&gift).unwrap(), "Mum, 18 Weaver Street");
+    assert_eq!(it.label(&gift).unwrap(), "Dad, 8 rue Haute");
 
     let revoked = it.world.revoke(it.alice, &first.grants[0]);
     assert!(revoked.still_lent.is_empty());
@@ -439,7 +443,7 @@ fn an_order_is_lent_on_exactly_her_terms_or_refused() {
         it.world.try_run(it.alice, chosen)
     };
     for (mode, days, address, refusal) in [
-        (Mode::Follow, 30, MUM, Refusal::OrderMode {}),
+        (Mode::Reference, 30, MUM, Refusal::OrderMode {}),
         (Mode::Reference, 30, HOME, Refusal::OrderMode {}),
         (Mode::Follow, 91, HOME, Refusal::OrderTooLong { days: 90 }),
     ] {

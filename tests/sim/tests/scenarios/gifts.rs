@@ -419,6 +419,25 @@ fn give(world: &mut World, shop: NodeId, path: &str, text: &str) -> Result<(), R
 }
 
 #[test]
+fn invoices_arrive_again_once_she_accepts_what_she_had_refused() {
+    let (mut world, alice, shop) = invoiced(114_004);
+    give(&mut world, shop, "invoice/7/total", "12").unwrap();
+    let gift = world
+        .stored_grants(alice, command::Direction::Held)
+        .remove(0);
+    world.give_back(alice, &gift.shown_id.to_string());
+    world.settle();
+    let refused = give(&mut world, shop, "invoice/9/total", "55").unwrap_err();
+    assert_eq!(refused.id(), "give-refused");
+
+    super::gift_acceptance::accept(&mut world, alice, "shop", "invoice");
+    world.settle();
+    give(&mut world, shop, "invoice/9/total", "55").unwrap();
+    world.settle();
+    assert!(given(&mut world, alice).contains(&"55".to_owned()));
+}
+
+#[test]
 fn an_invoice_with_a_number_stays_as_it_was_delivered() {
     let (mut world, alice, shop) = invoiced(48_402);
     give(&mut world, shop, "invoice/7/total", "12").unwrap();

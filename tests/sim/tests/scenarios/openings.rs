@@ -460,6 +460,16 @@ fn a_restored_phone_ends_a_loan_that_the_shop_has_not_read_or_has() {
             (ended.state, ended.purge),
             (GrantState::Revoked, PurgeState::Awaited)
         );
+        let history = allod_protocol::operations::view::ListEntries {
+            peer: None,
+            since: None,
+            page: allod_sim::scenario::full_page(),
+        };
+        let entries = street.world.run_ok(alice, history).items;
+        let said = |kind| entries.iter().find(|it| it.kind == kind).unwrap().summary.0;
+        assert_eq!(said("Revoked"), "log-ended-by-restore");
+        assert_eq!(said("Closed"), "log-closed-by-restore");
+
         street.world.run_for(MINUTE);
         let posted = street.world.grant_of(alice, &lent.grants[0]);
         assert_eq!(posted.unconfirmed, Some(UnconfirmedPurge::Unanswered));

@@ -6,8 +6,10 @@ use allod_protocol::{
     exchanges::rules::{AddRule, Rule},
     model::{parcel_code::ParcelCode, path::Selector, postal, purpose::Purpose, refusal::Refusal},
     peer::{case::Case, domain::ManageDomain},
-    sharing::{ask::Ask, grant::Grant, recipients::RecipientsTask},
-    step::command::{self, AskState, Parcel, ParcelOutcome, ParcelView, Recipient, Usage},
+    sharing::{ask::Ask, grant::Grant, parcels::FindOrderers, recipients::RecipientsTask},
+    step::command::{
+        self, AskState, IfOtherOrder, Parcel, ParcelOutcome, ParcelView, Recipient, Usage,
+    },
 };
 use allod_sim::{World, network::NodeId, scanning::checkout_code};
 
@@ -92,9 +94,26 @@ impl WebShop {
         order: &str,
         recipient: Option<&str>,
     ) -> Result<ParcelView, &'static str> {
+        self.read_or(code, order, IfOtherOrder::Ask, recipient)
+    }
+
+    /// Gives the code the number `order` in place of a `mistyped` one. Returns why that is refused.
+    fn correct(&mut self, code: ParcelCode, mistyped: &str, order: &str) -> Option<&'static str> {
+        let correction = IfOtherOrder::Correct(mistyped.to_owned());
+        self.read_or(code, order, correction, None).err()
+    }
+
+    fn read_or(
+        &mut self,
+        code: ParcelCode,
+        order: &str,
+        if_other: IfOtherOrder,
+        recipient: Option<&str>,
+    ) -> Result<ParcelView, &'static str> {
         let read = command::ReadParcel {
             code,
             order: order.to_owned(),
+            if_other,
             recipient: recipient.map(str::to_owned),
         };
         let outcome = self.world.try_run(self.shop, read);
@@ -436,4 +455,66 @@ fn a_restored_shop_does_not_take_a_used_code_for_a_new_one() {
     for code in [labelled, open, later] {
         assert_eq!(web.street(code, "666"), "asked");
     }
+}
+
+#[test]
+fn staff_correct_a_mistyped_number_and_she_is_not_asked() {
+    let mut web = WebShop::opens(114_001);
+    let code = web.orders("contact/me");
+    assert_eq!(web.street(code, "1024"), HOME);
+
+    let compared = web.read_or(code, "1042", IfOtherOrder::Refuse, None);
+    assert_eq!(compared, Err("parcel-other-order"));
+    assert_eq!(
+        web.correct(code, "999", "1042"),
+        Some("parcel-never-served")
+    );
+    assert_eq!(web.correct(code, "#1024", "1042"), None);
+    assert_eq!(web.correct(code, "1024", "1042"), None);
+    assert!(web.her_asks().is_empty());
+    assert_eq!(web.her_parcels()[0].order.as_deref(), Some("1042"));
+
+    for (search, count) in [("1024", 0), ("#1042", 1), (&code.to_string(), 1)] {
+        let found = web.world.run_ok(web.shop, FindOrderers(search.to_owned()));
+        assert_eq!(found.len(), count, "{search}");
+    }
+    assert_eq!(web.street(code, "1024"), "asked");
+}
+
+#[test]
+fn a_correction_withdraws_an_open_question_and_never_overrules_her() {
+    let mut web = WebShop::opens(114_002);
+    let code = web.orders("contact/me");
+    web.street(code, "1024");
+    assert_eq!(web.street(code, "666"), "asked");
+    web.says_no();
+    assert_eq!(web.correct(code, "1024", "666"), Some("parcel-declined"));
+
+    assert_eq!(web.street(code, "1042"), "asked");
+    assert_eq!(web.correct(code, "1024", "1042"), None);
+    assert!(web.her_asks().is_empty());
+    assert_eq!(web.street(code, "1042"), HOME);
+
+    web.takes_back_all();
+    assert_eq!(web.correct(code, "1042", "7"), Some("asked"));
+}
+
+#[test]
+fn an_order_lends_her_phone_number_only_for_the_carrier_that_gets_it() {
+    let mut web = WebShop::opens(114_003);
+    web.world
+        .set(web.ana, "contact/me/phone", "+33 6 39 98 12 34");
+    let mut gets = name_and_address();
+    gets.push("contact/me/phone".parse().unwrap());
+    let dhl = Recipient::new("DHL".into(), "dhl.example".into(), gets);
+    let delivery = Purpose::parse("delivery").unwrap();
+    web.world
+        .run_ok(web.shop, RecipientsTask::Add(delivery, dhl));
+    web.wait();
+
+    let code = web.orders("contact/me");
+    let label = web.read(code, "1", Some("DHL")).unwrap();
+    assert_eq!(field(&label, "phone"), "+33 6 39 98 12 34");
+    let (_, fields) = &web.read(code, "1", Some("DPD")).unwrap().loan.records[0];
+    assert!(fields.iter().all(|(name, _)| name.as_str() != "phone"));
 }

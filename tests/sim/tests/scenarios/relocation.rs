@@ -93,6 +93,7 @@ fn has_label(world: &mut World, shop: NodeId, order: &OwnCheckInView) -> bool {
     let read = ReadParcel {
         code: order.order.as_ref().unwrap().code,
         order: order.grants[0].clone(),
+        if_other: command::IfOtherOrder::Ask,
         recipient: None,
     };
     matches!(world.try_run(shop, read), Ok(ParcelOutcome::Label(_)))

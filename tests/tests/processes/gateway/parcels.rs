@@ -11,14 +11,14 @@ use crate::{counter_codes::relay_of, domain::beside_site};
 const STREET: &str = "8 rue Haute";
 
 /// A shop's website with its checkout, and a customer who can reach it.
-struct Checkout {
-    ana: Node,
+pub struct Checkout {
+    pub ana: Node,
     link: String,
     relay: BackgroundCommand,
 }
 
 impl Checkout {
-    fn of(world: &World, web: &Path, shop: &Node) -> Self {
+    pub fn of(world: &World, web: &Path, shop: &Node) -> Self {
         let (relay, relay_url) = relay_of(world, shop);
         shop.run("admin app https://app.example");
         shop.run(
@@ -46,7 +46,7 @@ impl Checkout {
     }
 
     /// She checks out, and gets the parcel code.
-    fn order(&self) -> String {
+    pub fn order(&self) -> String {
         let accept = format!("peer accept '{}' --lend --yes", self.link);
         let check_in = self.ana.run(&accept);
         text(&check_in["parcel"])

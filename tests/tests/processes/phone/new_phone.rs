@@ -35,6 +35,13 @@ fn begin_on_a_new_phone(counter: &Counter, phone: &Browser) {
     visit(phone, "/first/restore");
 }
 
+/// Loses the phone, and restores its backup on another with the text of the recovery sheet.
+pub(super) fn restore_on_a_new_phone(counter: &Counter, phone: &Browser, sheet: &str) {
+    begin_on_a_new_phone(counter, phone);
+    phone.fill("#words", sheet);
+    phone.follow(BUTTON);
+}
+
 fn asks_for_words(phone: &Browser) -> bool {
     let script = "return !!document.querySelector('#words, [data-to*=restore], [data-to*=lost]')";
     phone.run_script(script) == true
@@ -253,4 +260,36 @@ fn a_browser_without_webassembly_hears_of_lockdown_mode() {
     );
     phone.go(&site.url);
     phone.wait_for_text("#lacking:not([hidden])", "Lockdown Mode");
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
+fn she_reads_why_a_loan_ended_whose_backup_lacks_the_shops_answer() {
+    let mut counter = Counter::new();
+    let phone = counter.phone(0);
+    counter.shop.stop();
+    phone.go(&counter.link());
+    fill_in_the_sheet(&phone);
+    phone.follow("#lend");
+    phone.find("#receipt");
+    let sheet = fs::read_to_string(back_up(&counter, &phone)).unwrap();
+    phone.go("about:blank");
+    counter.shop.start();
+    counter.customer();
+
+    restore_on_a_new_phone(&counter, &phone, &sheet);
+    jump(&phone, "/happened");
+    phone.wait_for_text("main", "your backup is older than its first answer");
+    let history = phone.texts("main").concat();
+    assert!(
+        !history.contains("You took back") && !history.contains("You disconnected"),
+        "{history}"
+    );
+
+    jump(&phone, "/");
+    until("the shop has ended the loan", 60, || {
+        let loans = counter.shop.items("loans list");
+        loans.iter().all(|loan| loan["state"] != "active")
+    });
+    phone.wait_for_value("!document.querySelector('main').innerText.includes('Not sent yet')");
 }

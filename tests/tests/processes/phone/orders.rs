@@ -1,6 +1,10 @@
 //! Her screens at a web shop's checkout, in the phone's app.
 
-use super::{early_sheet::SLOW_ENGINE, *};
+use super::{
+    early_sheet::SLOW_ENGINE,
+    new_phone::{back_up, restore_on_a_new_phone},
+    *,
+};
 use crate::browser::orders::{
     BASKET, SITE, STATE, label, open_checkout, parcel_in, pick, type_gift, wait_for_shop,
 };
@@ -193,4 +197,77 @@ fn whatever_fails_she_can_go_back_and_type_her_address() {
     phone.find("#lacking:not([hidden])");
     go_back("#back");
     assert!(shop.counter.shop.items("peer list").is_empty());
+}
+
+/// Makes the browser's tab say what Safari on an iPhone does.
+const IPHONE_TAB: &str = "Object.defineProperties(navigator, {
+    standalone: { value: false }, maxTouchPoints: { value: 5 }
+})";
+
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
+fn an_iphones_tab_and_another_apps_browser_make_no_home_unasked() {
+    let shop = WebShop::new();
+    let mut phone = shop.counter.phone(0);
+    phone.audits = true;
+    shop.publish(&phone);
+
+    let web_view =
+        "Object.defineProperty(navigator, 'userAgent', { value: 'Mozilla (Android; wv)' })";
+    let web_view = run_before_app(&phone, web_view);
+    shop.use_allod(&phone, STATE);
+    phone.find("#in-other-app:not([hidden])");
+    phone.devtools("Page.removeScriptToEvaluateOnNewDocument", web_view);
+
+    run_before_app(&phone, IPHONE_TAB);
+    shop.use_allod(&phone, STATE);
+    let copied = phone.wait_for_value("document.querySelector('#copy')?.dataset.copyValue");
+    assert_eq!(copied, shop.code);
+    phone.audit_screen("phone-order-other-home");
+
+    phone.follow("#first");
+    phone.wait_for_text(".decide", "Don’t lend in a private tab");
+    type_details(&phone);
+    phone.run_script("document.querySelector('main').left = true; location.reload()");
+    phone.wait_for_value(
+        "document.querySelector('#first, #lend') && !document.querySelector('main').left",
+    );
+    phone.run_script("document.querySelector('#first')?.click()");
+    phone.wait_for_value("document.querySelector('#postcode')?.value");
+
+    phone.fill("#postcode", "6900");
+    phone.follow("#lend");
+    phone.find("#postcode[aria-invalid]");
+    phone.fill("#postcode", "69002");
+    phone.click("#lend");
+    assert!(wait_for_shop(&phone).contains("&parcel="));
+}
+
+#[test]
+#[ignore = "it needs the app: cargo xtask full phone"]
+fn an_order_is_in_her_backup_and_a_restored_phone_says_what_the_next_waits_for() {
+    let shop = WebShop::new();
+    let counter = &shop.counter;
+    let phone = counter.phone(0);
+    shop.publish(&phone);
+    counter.scan(&phone, &shop.code);
+    fill_in_the_sheet(&phone);
+    phone.follow("#lend");
+    phone.find("#parcel");
+    let sheet = fs::read_to_string(back_up(counter, &phone)).unwrap();
+
+    shop.use_allod(&phone, STATE);
+    phone.click("#lend");
+    let code = parcel_in(&wait_for_shop(&phone));
+    restore_on_a_new_phone(counter, &phone, &sheet);
+    phone.wait_for_text("main .rows", SHOP);
+    phone.follow(BUTTON);
+    jump(&phone, &format!("/companies/{SHOP}"));
+    phone.wait_for_text("#orders", &code);
+
+    shop.use_allod(&phone, STATE);
+    phone.wait_for_text("h1", "You can’t lend to");
+    phone.find("#waiting");
+    phone.click("#no");
+    assert_eq!(wait_for_shop(&phone), format!("#allod={STATE}"));
 }

@@ -58,7 +58,7 @@ async fn show_document(
             (confirmation)
             (debt::render_pending_documents(context, &bill, &Bill::all(&all, &locale)))
             (render_payment_question(context, &bill))
-            @if let Some(transfer) = &bill.transfer { (transfer::render(transfer)) }
+            @if let Some(transfer) = &bill.transfer { (transfer::render(context, transfer)) }
             (render_due_question(context, &bill))
             (details)
         }

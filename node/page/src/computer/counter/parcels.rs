@@ -3,7 +3,7 @@
 //! Each copy or print for a recipient is read again from the node, which tells the customer and
 //! returns only what that recipient may get.
 
-use allod_api::{GiveBackParcel, ParcelLabelJson, ReadParcel, ShowPeer, Url};
+use allod_api::{GiveBackParcel, ParcelLabelJson, ReadParcel, ReadTypedParcel, ShowPeer, Url};
 use allod_client::ClientError;
 use allod_messages::{Facts, plain};
 use allod_protocol::step::command::Recipient;
@@ -13,7 +13,7 @@ use maud::{Html, ToHtml, html};
 use super::serving::client_of_shard;
 use crate::{
     computer::{
-        customer::label::{loans_digest, render_copyable, render_printable},
+        customer::label::{copy_button, loans_digest, render_copyable, render_printable},
         tabs::for_a_company,
     },
     framework::{
@@ -23,12 +23,14 @@ use crate::{
 };
 
 const HERE: &str = "/parcel";
+const LABEL_PATH: &str = "/parcel/label";
 const SHOWN_PATH: &str = "/parcel/shown";
 const GIVE_BACK_PATH: &str = "/parcel/give-back";
 
 pub fn routes() -> Routes {
     Routes::new()
-        .get_post(HERE, show_form, show_label)
+        .get_post(HERE, show_form, find_order)
+        .get_post(LABEL_PATH, show_order, show_label)
         .get(SHOWN_PATH, refresh_label)
         .post(GIVE_BACK_PATH, give_back)
 }
@@ -66,17 +68,50 @@ fn show_form_with(context: &PageContext, sent: &FormData, notice: Html) -> PageR
     })
 }
 
+/// The address at `path` for the code and the order in this form.
+fn order_url(path: &str, sent: &FormData) -> Url {
+    Url::new(path)
+        .with_param("code", sent.value("code"))
+        .with_param("order", sent.value("order"))
+}
+
+fn typed_request(sent: &FormData) -> ReadTypedParcel {
+    ReadTypedParcel::new(sent.value_or("code", "-"), sent.value("order"))
+}
+
+/// Leads to the label of the order that staff have typed, after the correction or the question to its
+/// customer that they have chosen.
+async fn find_order(context: PageContext, sent: FormData) -> PageResult {
+    let read = if sent.has("ask") {
+        let request = ReadParcel::new(sent.value_or("code", "-"), sent.value("order"));
+        context.try_call(request).await
+    } else {
+        let request = typed_request(&sent).corrects(sent.non_empty("corrects"));
+        context.try_call(request).await
+    };
+
+    match read {
+        Ok(_) => Ok(redirect(order_url(LABEL_PATH, &sent))),
+        Err(error) => show_refusal(&context, &sent, &error),
+    }
+}
+
+/// Shows an order's address with its buttons. A link hands nothing over, whatever its query says.
+async fn show_order(context: PageContext, query: FormData) -> PageResult {
+    let order = ["code", "order"].map(|name| (name, query.value(name)));
+    show_label(context, FormData::from_pairs(&order)).await
+}
+
 /// Shows an order's address with its buttons, or ready to copy or print if one was pressed.
 async fn show_label(context: PageContext, sent: FormData) -> PageResult {
     let recipient = sent.non_empty("to");
-    let request = ReadParcel::new(sent.value_or("code", "-"), sent.value("order")).to(recipient);
-    let parcel = match context.try_call(request).await {
+    let parcel = match context.try_call(typed_request(&sent).to(recipient)).await {
         Ok(parcel) => parcel,
-        Err(error) => return show_form_with(&context, &sent, render_refusal(&context, &error)?),
+        Err(error) => return show_refusal(&context, &sent, &error),
     };
 
     let digest = load_digest(&context, &parcel.person).await?;
-    let refresh = Url::new(SHOWN_PATH)
+    let refresh = order_url(SHOWN_PATH, &sent)
         .with_param("person", &parcel.person)
         .with_param("shown", &digest);
     let lines = label_lines(&parcel, recipient);
@@ -88,7 +123,7 @@ async fn show_label(context: PageContext, sent: FormData) -> PageResult {
         None => html! { (say("parcel-lent")) " " (locale().until(parcel.ends.map(|end| end.0))) },
     };
 
-    let is_output = sent.has("print") || sent.has("copy");
+    let is_output = sent.has("output");
     context.sheet(&title).show(html! {
         (back_link("/", "counter-back"))
         div.stack.unprinted {
@@ -98,7 +133,7 @@ async fn show_label(context: PageContext, sent: FormData) -> PageResult {
         div.stack data-refresh=(refresh.as_str()) {
             @if sent.has("print") {
                 (render_printable(&lines))
-            } @else if sent.has("copy") {
+            } @else if is_output {
                 (render_copyable(&lines))
             } @else {
                 p.value #label {
@@ -108,7 +143,7 @@ async fn show_label(context: PageContext, sent: FormData) -> PageResult {
         }
         div.stack.unprinted {
             @if is_output {
-                (render_read_form(&context, &sent, None, secondary_button("parcel-back-to-order")))
+                (secondary_button_to(order_url(LABEL_PATH, &sent), "parcel-back-to-order"))
                 (footnote("parcel-told"))
             } @else {
                 (render_buttons(&context, &sent, &parcel))
@@ -117,16 +152,32 @@ async fn show_label(context: PageContext, sent: FormData) -> PageResult {
     })
 }
 
-/// Says why there is no label. The advice for a parcel names no command, so it is shown too.
-fn render_refusal(context: &PageContext, error: &ClientError) -> Result<Html, PageError> {
+/// Shows the form again, and says why there is no label. The advice for a parcel names no command, so
+/// it is shown too.
+fn show_refusal(context: &PageContext, sent: &FormData, error: &ClientError) -> PageResult {
     let notice = match error {
         ClientError::Rejected(body) if body.id.starts_with("parcel-") => {
             let advice = locale().advice(msg!(body.id, ..Facts::from_map(&body.facts)));
-            html! { (context.error_text(body)) " " (say(msg!("parcel-advice", advice))) }
+            let why = html! { (context.error_text(body)) " " (say(msg!("parcel-advice", advice))) };
+            html! { (Notice::warning(why)) (render_choice(context, sent, body.fact("served"))) }
         }
-        _ => html! { (context.refusal_text(error)?) },
+        _ => Notice::warning(html! { (context.refusal_text(error)?) }).to_html(),
     };
-    Ok(Notice::warning(notice).to_html())
+    show_form_with(context, sent, notice)
+}
+
+/// Renders the two answers for a code that has `served` another order, if it has.
+fn render_choice(context: &PageContext, sent: &FormData, served: &str) -> Html {
+    let content = html! {
+        (hidden_order(sent))
+        (value_button("corrects", served, msg!("parcel-is-typo", served)))
+        (value_button("ask", "yes", "parcel-is-other"))
+    };
+    html! { @if !served.is_empty() { (context.actions_form(HERE, content)) } }
+}
+
+fn hidden_order(sent: &FormData) -> Html {
+    html! { (hidden_field("code", sent.value("code"))) (hidden_field("order", sent.value("order"))) }
 }
 
 /// The lines of the label, and the contact details that were read with it. An invoice needs none.
@@ -150,9 +201,8 @@ fn render_buttons(context: &PageContext, sent: &FormData, parcel: &ParcelLabelJs
         .recipients
         .iter()
         .partition(|name| *name == Recipient::INVOICE);
-    let button = |output: &str, text: Html| html! { button.second name=(output) value="yes" { span { (text) } } };
-    let outputs =
-        html! { (button("copy", say("counter-copy"))) (button("print", say("counter-print"))) };
+    let print = |text: Html| value_button("print", "yes", text);
+    let outputs = html! { (copy_button(say("counter-copy"), false)) (print(say("counter-print"))) };
     let for_ourselves = render_read_form(context, sent, None, outputs);
     let give_back = html! {
         (hidden_field("code", &parcel.parcel))
@@ -163,13 +213,13 @@ fn render_buttons(context: &PageContext, sent: &FormData, parcel: &ParcelLabelJs
     html! {
         @for name in &carriers {
             (render_read_form(context, sent, Some(name.as_str()), html! {
-                (button("copy", say(msg!("counter-copy-for", name = name.as_str()))))
-                (button("print", say(msg!("parcel-print-for", name = name.as_str()))))
+                (copy_button(say(msg!("counter-copy-for", name = name.as_str())), false))
+                (print(say(msg!("parcel-print-for", name = name.as_str()))))
             }))
         }
         @if carriers.is_empty() { (for_ourselves) }
         @if !invoices.is_empty() {
-            (render_read_form(context, sent, Some(Recipient::INVOICE), button("copy", say("parcel-copy-for-invoice"))))
+            (render_read_form(context, sent, Some(Recipient::INVOICE), copy_button(say("parcel-copy-for-invoice"), false)))
         }
         (footnote("parcel-told"))
         @if !carriers.is_empty() { (fold("parcel-no-carrier", for_ourselves.clone())) }
@@ -185,16 +235,16 @@ fn render_read_form(
     buttons: Html,
 ) -> Html {
     let content = html! {
-        (hidden_field("code", sent.value("code")))
-        (hidden_field("order", sent.value("order")))
+        (hidden_order(sent))
+        (hidden_field("output", "yes"))
         @if let Some(name) = recipient { (hidden_field("to", name)) }
         (buttons)
     };
-    context.actions_form(HERE, content)
+    context.actions_form(LABEL_PATH, content)
 }
 
-/// Leaves an open label once the customer's loans have changed, since she may have moved or taken
-/// it back.
+/// Reads an open label again once the customer's loans have changed, since she may have moved or
+/// taken it back.
 async fn refresh_label(context: PageContext) -> PageResult {
     let Some(person) = context.query.non_empty("person") else {
         return Ok(redirect(HERE));
@@ -204,7 +254,7 @@ async fn refresh_label(context: PageContext) -> PageResult {
     if context.is_refresh() && digest == context.query.value("shown") {
         return Ok(StatusCode::NO_CONTENT.into_response());
     }
-    Ok(context.redirect_with_message(HERE, failure_text("parcel-changed")))
+    Ok(redirect(order_url(LABEL_PATH, &context.query)))
 }
 
 async fn load_digest(context: &PageContext, person: &str) -> Result<String, PageError> {

@@ -196,6 +196,14 @@ pub fn render_given(peer: &PeerJson, grants: &[GrantJson]) -> Html {
         .iter()
         .filter(|grant| grant.direction == GrantDirection::Given)
         .filter(|grant| grant.is_open() || grant.given_back)
+        // Each new field of a kind makes a gift of its own.
+        .unique_by(|grant| {
+            let kinds = grant
+                .selectors
+                .iter()
+                .map(|selector| split_path(selector).0);
+            (kinds.sorted().dedup().collect_vec(), grant.is_open())
+        })
         .take(LINES_PER_PAGE);
 
     Card::new("page-serve-gives")

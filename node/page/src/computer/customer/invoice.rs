@@ -1,5 +1,6 @@
 //! The screen on which a company writes an invoice and gives it to a customer.
 
+use super::{CONFIRMED, confirmation};
 use allod_api::{
     GivenJson, INVOICE_KIND, PeerJson, SendInvoice,
     invoice::{Invoice, InvoiceError, InvoiceLine},
@@ -150,6 +151,7 @@ fn show_form(context: &PageContext, peer: &PeerJson, sent: &FormData, wrong: &st
             (no_default_button())
             (typed.render_main_inputs(context))
             (card(typed.render_folds(context)))
+            @if let Some(doubt) = find_doubt(sent) { (confirmation(&doubt.values)) }
             (decision(
                 say_about("page-serve-invoice-keeps", &petname_text(peer)),
                 secondary_button_to(customer_path(&peer.id), "page-not-now"),
@@ -172,6 +174,43 @@ fn mistake_id(input: &str) -> &'static str {
         "original" => "page-serve-invoice-bad-original",
         _ => "page-serve-invoice-bad-total",
     }
+}
+
+/// What is rarely right on an invoice, and so needs a confirmation.
+struct Doubt {
+    /// The input that gets the focus.
+    input: &'static str,
+    /// The id of the sentence that says it.
+    id: &'static str,
+    /// What the confirmation is about.
+    values: String,
+}
+
+fn find_doubt(sent: &FormData) -> Option<Doubt> {
+    let fields = read_invoice(sent, None).to_fields().ok()?;
+    let text = |name| {
+        Some(
+            fields
+                .iter()
+                .find(|(field, _)| *field == name)?
+                .1
+                .to_string(),
+        )
+    };
+    let is_negative = |name| text(name).is_some_and(|amount| amount.starts_with('-'));
+
+    let is_overpaid = is_negative("payable") && !is_negative("total");
+    let is_due_early = text("due").is_some() && text("due") < text("date");
+    let (input, id) = match (is_due_early, is_overpaid) {
+        (true, false) => ("due_date", "page-serve-invoice-due-early"),
+        (false, true) => ("paid_amount", "page-serve-invoice-overpaid"),
+        (true, true) => ("due_date", "page-serve-invoice-both-odd"),
+        (false, false) => return None,
+    };
+    let values = ["date", "due", "payable"]
+        .map(|name| text(name).unwrap_or_default())
+        .join("/");
+    Some(Doubt { input, id, values })
 }
 
 /// An amount as the API takes it. One that can't be read stays as typed, and is then refused by
@@ -239,9 +278,12 @@ async fn give(
     let invoice = read_invoice(&sent, original);
     let number = sent.value("number");
 
-    let (wrong, why) = match invoice.to_fields() {
-        Err(InvoiceError(wrong, _)) => (wrong, warning_span(say(mistake_id(wrong)))),
-        Ok(_) => match context
+    let (wrong, why) = match (invoice.to_fields(), find_doubt(&sent)) {
+        (Err(InvoiceError(wrong, _)), _) => (wrong, warning_span(say(mistake_id(wrong)))),
+        (_, Some(doubt)) if sent.value(CONFIRMED) != doubt.values => {
+            (doubt.input, warning_span(say(doubt.id)))
+        }
+        _ => match context
             .try_call(SendInvoice {
                 name: peer.id.clone(),
                 body: invoice,

@@ -360,9 +360,7 @@ impl Label {
                     html! {
                         (hidden_field("to", to))
                         @if let Some(loan) = loan { (hidden_field("loan", &loan.grant)) }
-                        button.second[!is_main] data-copies=(say_text("counter-copied")) {
-                            (Icon::Truck) span aria-live="polite" { (copy) }
-                        }
+                        (copy_button(copy, is_main))
                         (value_button("print", "yes", print))
                     },
                 )
@@ -711,6 +709,15 @@ async fn show_sheet(context: PageContext, id: String, sent: FormData) -> PageRes
             (footnote(if carrier.is_some() { "counter-handed-over" } else { "counter-no-carrier" }))
         }
     })
+}
+
+/// Renders a button that copies in one tap. Its form must answer with [`render_copyable`].
+pub fn copy_button(text: Html, is_main: bool) -> Html {
+    html! {
+        button.second[!is_main] data-copies=(say_text("counter-copied")) {
+            (Icon::Truck) span aria-live="polite" { (text) }
+        }
+    }
 }
 
 pub fn render_printable(lines: &[String]) -> Html {

@@ -1,5 +1,8 @@
 //! Screens on which a company links a customer to its own number, renames them, or disconnects.
 
+use super::{CONFIRMED, confirmation};
+use crate::framework::PageError;
+use allod_api::CheckCustomerNumber;
 use allod_api::{ForgetPeer, PeerJson, RenamePeer, SetPeerCustomer, Text};
 use allod_messages::customers::short_number;
 use maud::{Html, html};
@@ -29,15 +32,16 @@ pub fn render_rename(context: &PageContext, peer: &PeerJson) -> Html {
 
 async fn ask_number(context: PageContext, id: String) -> PageResult {
     let peer = load_customer(&context, &id).await?;
-    number_form(&context, &peer, peer.customer.as_text())
+    number_form(&context, &peer, peer.customer.as_text(), Html::default())
 }
 
-fn number_form(context: &PageContext, peer: &PeerJson, number: &str) -> PageResult {
+fn number_form(context: &PageContext, peer: &PeerJson, number: &str, question: Html) -> PageResult {
     let name = &petname_text(peer);
     context.sheet("page-serve-link").show(html! {
         (heading(say_about("page-serve-link-title", name), render_identity(peer)))
         (context.form(subpath(peer, "number"), html! {
             (Field::text("number", "page-serve-link-how", number))
+            (question)
             @if peer.by_code { (render_comparison(peer)) }
             (decision(
                 say_about("page-serve-link-gets", name),
@@ -69,6 +73,14 @@ fn render_comparison(peer: &PeerJson) -> Card {
 async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResult {
     let peer = load_customer(&context, &id).await?;
     let number = sent.value("number");
+    if !number.is_empty()
+        && sent.value(CONFIRMED) != number
+        && let Some(doubt) = find_doubt(&context, &peer, number).await?
+    {
+        context.flash = Some(failure_text(doubt));
+        return number_form(&context, &peer, number, confirmation(number));
+    }
+
     let why = if number.is_empty() {
         failure_text("page-serve-link-empty")
     } else if peer.by_code && sent.value("same") != "yes" {
@@ -85,7 +97,28 @@ async fn link(mut context: PageContext, id: String, sent: FormData) -> PageResul
         ));
     };
     context.flash = Some(why);
-    number_form(&context, &peer, number)
+    number_form(
+        &context,
+        &peer,
+        number,
+        hidden_field(CONFIRMED, sent.value(CONFIRMED)),
+    )
+}
+
+/// Says why this number is probably not this customer's.
+async fn find_doubt(
+    context: &PageContext,
+    peer: &PeerJson,
+    number: &str,
+) -> Result<Option<Html>, PageError> {
+    let check = context.call(CheckCustomerNumber::new(number)).await?;
+    if let Some(holder) = check.holder.filter(|holder| *holder != peer.id) {
+        let peer = petname_text(&context.load_peer(&holder).await?);
+        return Ok(Some(say(msg!("page-serve-link-taken", peer, number))));
+    }
+    Ok(check
+        .listed_as
+        .map(|listed| say(msg!("page-serve-link-similar", number, listed))))
 }
 
 async fn unlink(context: PageContext, id: String) -> PageResult {

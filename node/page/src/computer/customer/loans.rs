@@ -74,6 +74,7 @@ pub fn render_running(
 /// Whether a loan's row says something that its values don't.
 fn is_unusual(loan: &GrantJson, loans: &[&GrantJson]) -> bool {
     loan.mode != Mode::Follow
+        || loan.parcel.is_some()
         || is_incomplete(loan, loans)
         || lapse::is_near(timestamp_of(&loan.lapses))
 }
@@ -89,6 +90,18 @@ fn is_incomplete(loan: &GrantJson, loans: &[&GrantJson]) -> bool {
     has_street && fields::is_incomplete_address(&all_selectors)
 }
 
+/// Names the web order that a loan is for, if any.
+fn render_order(loan: &GrantJson) -> Html {
+    html! {
+        @if let Some(parcel) = &loan.parcel {
+            @match &parcel.order {
+                Some(order) => (msg!("parcel-of-order", code = &parcel.code, order)),
+                None => (msg!("parcel-of-web-order", code = &parcel.code)),
+            }
+        }
+    }
+}
+
 fn running_row(loan: &GrantJson, loans: &[&GrantJson]) -> Row {
     let lapses = timestamp_of(&loan.lapses);
     let until = match timestamp_of(&loan.until) {
@@ -96,6 +109,7 @@ fn running_row(loan: &GrantJson, loans: &[&GrantJson]) -> Row {
         until => locale().until(until),
     };
     let row = Row::plain(render_marks(&loan.selectors))
+        .line(render_order(loan))
         .line(html! { (render_purpose(&loan.purpose)) ", " (until) })
         .below(lapse::line_for_company(lapses))
         .end(html! { @if is_incomplete(loan, loans) { (incomplete_tag()) } });
@@ -124,7 +138,9 @@ fn render_values_form(
     loans: &[&GrantJson],
     is_all_shown: bool,
 ) -> Html {
-    let readable = loans.iter().filter(|loan| !loan.has_lapsed(now()));
+    let readable = loans
+        .iter()
+        .filter(|loan| !loan.has_lapsed(now()) && loan.parcel.is_none());
     let mut purposes: BTreeSet<&str> = readable.map(|loan| loan.purpose.as_str()).collect();
     purposes.retain(|purpose| locale().has(&purpose_id(purpose)));
     let Some(first) = purposes.first() else {
@@ -189,12 +205,7 @@ fn ended_row(grant: &GrantJson) -> Row {
         (render_purpose(&grant.purpose)) " · " (say(how))
         @if grant.ended_at.is_some() { " · " (locale().day(&grant.ended_at)) }
     });
-    if let Some(parcel) = &grant.parcel {
-        row = row.line(match &parcel.order {
-            Some(order) => msg!("parcel-of-order", code = &parcel.code, order),
-            None => msg!("parcel-of-web-order", code = &parcel.code),
-        });
-    }
+    row = row.line(render_order(grant));
     if grant.is_invoiced() && grant.parcel.is_some() {
         row = row.line("parcel-was-invoiced");
     }

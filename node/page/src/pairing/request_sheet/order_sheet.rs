@@ -2,11 +2,11 @@
 
 use allod_api::{AskDetailJson, CheckIn, OrderPreviewJson, OwnCheckInJson, TermsState};
 use allod_client::ClientError;
-use allod_protocol::model::refusal::Code;
+use allod_protocol::model::{checkout::CheckoutState, refusal::Code};
 use axum::response::Response;
 use maud::{Html, html};
 
-use super::{Sheet, path, render_carriers, render_relay_help, render_stranger};
+use super::{Sheet, is_newcomer, path, render_carriers, render_relay_help, render_stranger};
 use crate::{
     asks::order_form::OrderForm,
     framework::{FormData, PageContext, PageError, PageResult, Section, bdi, parts::*, redirect},
@@ -15,6 +15,9 @@ use crate::{
         receipt,
     },
 };
+
+/// The parameter with which she says that she has no other Allod.
+const FIRST: &str = "first";
 
 /// The sheet of one order.
 pub(super) struct OrderSheet<'s> {
@@ -32,6 +35,37 @@ impl<'s> OrderSheet<'s> {
             sheet,
             order: sheet.preview.checkout.as_ref()?,
             request: sheet.preview.request.as_ref()?,
+        })
+    }
+
+    /// Whether this is an iPhone's tab without a home, and she has not said that she has none. A link
+    /// never opens the app on its Home Screen, which shares nothing with the tab.
+    pub(super) fn may_have_other_home(&self) -> bool {
+        let context = self.context;
+        is_newcomer(context) && context.phone().browser().is_iphone_tab && !context.query.has(FIRST)
+    }
+
+    /// Offers to take the checkout's code to that app, before this tab makes a second home.
+    pub(super) fn ask_for_other_home(&self) -> PageResult {
+        let context = self.context;
+        let link = context.query.value("text");
+        let first = path(&self.sheet.preview.id)
+            .with_param("text", link)
+            .with_param(FIRST, "yes");
+        // With its state, the app would return to a browser that never asked.
+        let copy = html! {
+            button #copy type="button" data-copy-value=(CheckoutState::remove_from(link))
+                data-copied=(say_text("order-copied")) aria-live="polite" { (say("order-other-home-yes")) }
+        };
+        let no =
+            html! { a.button.second #first href=(first.as_str()) { (say("order-other-home-no")) } };
+
+        context.sheet("order-other-home").show(html! {
+            (headline("order-other-home"))
+            div data-still { (decision("order-other-home-how", no, copy)) }
+            @if let Some(page) = &self.order.back_to_type {
+                p.centred { a href=(page) data-leave { (msg!("order-back", site = &self.order.site)) } }
+            }
         })
     }
 

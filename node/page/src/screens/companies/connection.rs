@@ -48,7 +48,7 @@ fn state_notice(context: &PageContext, peer: &PeerJson) -> Option<Notice> {
     }
 
     let name = &peer.peer;
-    let ordinary_state = if peer.is_within_reach() {
+    let ordinary_state = if !peer.is_out_of_reach() {
         concerns::describe_concerns(peer)
     } else {
         let since = locale().since(peer.last_seen.unwrap_or(peer.since).0);

@@ -56,7 +56,12 @@ impl Element<'_> {
         let fills_paragraph = self.after.starts_with("</p>")
             && (self.before.ends_with("<p>") || self.before.ends_with("<p class=\"hint\">"));
         let is_in_footer = self.before.ends_with("<footer>") || self.after.starts_with("</footer>");
-        self.tag.contains(" class=") || is_in_navigation || fills_paragraph || is_in_footer
+        let has_icon = self.content.contains("<svg");
+        self.tag.contains(" class=")
+            || has_icon
+            || is_in_navigation
+            || fills_paragraph
+            || is_in_footer
     }
 
     /// Whether nothing follows this element's title, which is an element called `title_name`.

@@ -33,6 +33,8 @@ const SERVE_ROUTES: &[&str] = &[
     "POST /counter/served",
     "GET /parcel",
     "POST /parcel",
+    "GET /parcel/label",
+    "POST /parcel/label",
     "GET /parcel/shown",
     "POST /parcel/give-back",
     "GET /customers/{id}/ask",
