@@ -237,11 +237,13 @@ impl PeerJson {
         self.online || self.next_visit.is_some()
     }
 
-    /// Whether the node has tried and failed to reach it, and has not heard from it since.
+    /// Whether it is known to be out of reach. A phone that a code has started tries none of its other
+    /// companies, and so knows nothing of them.
     #[must_use]
     pub fn is_out_of_reach(&self) -> bool {
-        let has_failed = |problem: &ProblemJson| Some(problem.at) >= self.last_seen;
-        !self.is_within_reach() && self.last_problem.as_ref().is_some_and(has_failed)
+        let was_tried =
+            !allod_protocol::model::target::IS_PHONE_BUILD || self.last_problem.is_some();
+        was_tried && !self.is_within_reach()
     }
 
     /// Its addresses, its relays and the domain that it names.

@@ -218,6 +218,7 @@ fn load_value(
 ) -> StepResult<Option<FieldView>> {
     let selector = selector.clone();
     let answer = ComputedAnswer::from_path(path);
+    let is_followed_order = grant.parcel.is_some() && grant.mode != Mode::Once;
     let lent = if grant.mode == Mode::Once {
         let mut indexed = (0..).zip(&grant.selectors);
         let index = indexed.find(|(_, lent)| lent.selector == selector);
@@ -228,6 +229,9 @@ fn load_value(
     } else if let Some(answer) = answer {
         // An assistant reads the answer that it was lent, even if another month has begun since.
         record::answers::find_newest(tx, answer, |fixed, _| fixed.at <= grant.not_before)?
+    } else if is_followed_order {
+        // The name on an order may be a recipient's, which no preview knows.
+        record::current_value(tx, &grant.source_of(path))?
     } else {
         let peer = Some(grant.relationship);
         let address = grant.address_record();
@@ -235,7 +239,7 @@ fn load_value(
     };
 
     // A record that was removed and written anew counts its versions from the start.
-    let Some(lent) = lent.filter(|lent| lent.at <= grant.not_before) else {
+    let Some(lent) = lent.filter(|lent| is_followed_order || lent.at <= grant.not_before) else {
         return Ok(None);
     };
     let (at, source) = match answer {

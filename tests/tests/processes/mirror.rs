@@ -533,7 +533,9 @@ fn a_database_is_set_only_over_a_connection_that_can_be_trusted() {
     awaits_cities(&database, "Arles");
 
     let own = database.certify_itself("localhost").display().to_string();
-    let trusting_it = |host, mode| url(host, &format!("shop?sslmode={mode}&sslrootcert={own}"));
+    let trusting_it = |host, mode| {
+        url(host, &format!("shop?sslmode={mode}&sslrootcert={own}")).replace(PASSWORD, "another")
+    };
     set(&shop, &trusting_it("localhost", "verify-full"), "").unwrap();
     set(&shop, &trusting_it("127.0.0.1", "verify-ca"), "").unwrap();
     refuses(&trusting_it("127.0.0.1", "verify-full"), 8, "certificate");

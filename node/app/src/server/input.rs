@@ -278,22 +278,25 @@ impl Parameters {
             .collect()
     }
 
-    /// Parses a parameter that may occur only once. An empty one counts as absent. `expected`
-    /// describes its type in the error.
+    /// Parses a parameter that may occur only once. `expected` describes its type in the error. An
+    /// empty one counts as absent, unless its type can be empty.
     pub fn parse<T: FromStr>(&self, name: &str, expected: &str) -> Result<Option<T>, Failure> {
         match &self.all(name)[..] {
             [] => Ok(None),
-            [text] if text.is_empty() => Ok(None),
-            [text] => text
-                .parse()
-                .map(Some)
-                .map_err(|_| bad_parameter(name, &format!("is not {expected}"))),
+            [text] => match text.parse() {
+                Ok(value) => Ok(Some(value)),
+                Err(_) if text.is_empty() => Ok(None),
+                Err(_) => Err(bad_parameter(name, &format!("is not {expected}"))),
+            },
             _ => Err(bad_parameter(name, "is given twice")),
         }
     }
 
+    /// Returns a parameter that may occur only once. An empty one counts as absent.
     fn optional(&self, name: &str) -> Result<Option<String>, Failure> {
-        self.parse(name, "a text")
+        Ok(self
+            .parse::<String>(name, "a text")?
+            .filter(|value| !value.is_empty()))
     }
 
     fn required(&self, name: &str) -> Result<String, Failure> {

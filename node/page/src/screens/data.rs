@@ -537,7 +537,7 @@ fn render_value(
     })
 }
 
-/// Renders how many companies have a value, and how many an earlier one, as links to them. Of
+/// Renders how many companies have a value, or else an earlier one, as links to them. Of
 /// `peer_count` companies with a loan, `current_count` have this value.
 fn render_holders_link(
     path: &str,
@@ -551,16 +551,8 @@ fn render_holders_link(
         ("page-having-may", unconnected.maybe),
         ("page-having-earlier", outdated_count + unconnected.earlier),
     ];
-    let counts = counts
-        .into_iter()
-        .filter(|(_, count)| *count > 0)
-        .enumerate();
-    let shown = counts.filter(|(place, (id, _))| {
-        *place == 0 || (outdated_count > 0 && *id == "page-having-earlier")
-    });
     html! {
-        @for (place, (id, count)) in shown {
-            @if place > 0 { " · " }
+        @if let Some((id, count)) = counts.into_iter().find(|(_, count)| *count > 0) {
             (link_to(Url::new("/companies").with_param("has", path), msg!(id, count)))
         }
     }

@@ -130,7 +130,8 @@ async fn show_label(context: PageContext, sent: FormData) -> PageResult {
             (heading(title.clone(), reader))
             @if parcel.moved { (Notice::warning("parcel-moved")) }
         }
-        div.stack data-refresh=(refresh.as_str()) {
+        // A change of an order's address makes no event, so the screen keeps looking.
+        div.stack data-refresh=(refresh.as_str()) data-wait {
             @if sent.has("print") {
                 (render_printable(&lines))
             } @else if is_output {
