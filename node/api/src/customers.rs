@@ -98,6 +98,8 @@ json_structs! {
     pub struct NumberCheckJson {
         /// The id of the customer who has it already.
         holder: Option<String>,
+        /// How many contacts have it. All of them would become this customer's.
+        contacts: usize,
         /// A number of the customer list that differs only by zeros in front, case or punctuation. It
         /// is absent if the list has the number itself.
         listed_as: Option<String>,

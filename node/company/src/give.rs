@@ -89,7 +89,7 @@ pub async fn give_invoice(
     };
     let is_new = stored.is_empty();
     // This lists all invoices, which is too slow for a program that sends thousands.
-    if is_new && api.login().is_some() && has_similar_number(api, &record).await? {
+    if is_new && api.login().is_some() && find_similar(api, &record).await?.is_some() {
         return Err(number_taken().into());
     }
 
@@ -124,6 +124,10 @@ async fn reject_other_customers(api: &Api, peer: PeerLookup, number: &str) -> Re
         ..Invoice::default()
     };
     let record = parse_record_path(&format!("{INVOICE_KIND}/{}", preceding.id()))?;
+    let record = match find_similar(api, &record).await? {
+        Some(similar) => parse_record_path(&similar)?,
+        None => record,
+    };
     let customer = api.output(command::Peer { name: peer }).await?.id;
 
     match api
@@ -151,11 +155,11 @@ async fn send_gift(api: &Api, peer: PeerLookup, items: Vec<SetItem>) -> Reply<Ve
     Ok(deliveries)
 }
 
-/// Whether an invoice has a number that a customer's payments and credit notes can't tell from this
-/// record's.
-async fn has_similar_number(api: &Api, record: &RecordPath) -> Reply<bool> {
+/// The path of this invoice, or else of one whose number a customer's payments and credit notes can't
+/// tell from its number.
+async fn find_similar(api: &Api, record: &RecordPath) -> Reply<Option<String>> {
     if compact_reference(record.id.as_str()).is_empty() {
-        return Ok(false);
+        return Ok(None);
     }
 
     let reference = compact_reference(&record.to_string());
@@ -166,9 +170,9 @@ async fn has_similar_number(api: &Api, record: &RecordPath) -> Reply<bool> {
         page,
     };
     let invoices = api.list_all(list_page).await?;
-    Ok(invoices
-        .iter()
-        .any(|other| compact_reference(&other.id) == reference))
+    let paths = invoices.into_iter().map(|other| other.id);
+    let similar = paths.filter(|other| compact_reference(other) == reference);
+    Ok(similar.max_by_key(|other| *other == record.to_string()))
 }
 
 /// Prevents two calls with one invoice number from both finding it free. A call waits for its

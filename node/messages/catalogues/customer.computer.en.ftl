@@ -70,6 +70,7 @@ page-serve-same-number = Their phone shows { $number }
 page-serve-same-number-how = Check it with someone you know to be this customer. If they aren’t here, or the number is shared, send them an invitation instead.
 page-serve-link-gets = Anyone can choose any name. Whatever you file under this number can be sent to { $peer }.
 page-serve-link-empty = Enter the customer number.
+page-serve-link-several = Your customer list has { $count } people with the number { $number }, and this customer could ask for all their records. Correct the list, or tick the box.
 page-serve-link-taken = { $peer } already has the number { $number }. Correct it, or tick the box.
 page-serve-link-similar = Your customer list has no number { $number }, but it has { $listed }. Correct it, or tick the box.
 page-serve-is-right = I’ve checked, and it’s right

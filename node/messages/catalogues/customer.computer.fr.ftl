@@ -70,6 +70,7 @@ page-serve-same-number = Son téléphone affiche { $number }
 page-serve-same-number-how = Vérifiez-le avec la personne que vous savez être ce client. En son absence, ou si le numéro est partagé, envoyez-lui plutôt une invitation.
 page-serve-link-gets = Chacun peut choisir n’importe quel nom. Tout ce que vous classez sous ce numéro pourra être envoyé à { $peer }.
 page-serve-link-empty = Saisissez le numéro de client.
+page-serve-link-several = Votre fichier clients a { $count } personnes sous le numéro { $number }, et ce client pourrait demander toutes leurs fiches. Corrigez le fichier, ou cochez la case.
 page-serve-link-taken = { $peer } a déjà le numéro { $number }. Corrigez-le, ou cochez la case.
 page-serve-link-similar = Votre fichier clients n’a pas de numéro { $number }, mais il a { $listed }. Corrigez-le, ou cochez la case.
 page-serve-is-right = J’ai vérifié, et c’est exact

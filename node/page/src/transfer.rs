@@ -15,8 +15,13 @@ pub fn render(context: &PageContext, transfer: &TransferJson) -> Html {
     let locale = locale();
     let amount = locale.money(parse_number(&transfer.amount), &transfer.currency);
     let typed_amount = transfer.amount.replace('.', lang().pick(".", ","));
+    let payee = render_copyable(
+        &say_text("documents-transfer-payee"),
+        &transfer.payee,
+        &transfer.payee,
+    );
     let list = html! {
-        (fact("documents-transfer-payee", render_copyable(&say_text("documents-transfer-payee"), &transfer.payee, &transfer.payee)))
+        (fact("documents-transfer-payee", payee))
         @for field in transfer_fields(transfer, &locale) {
             (fact(bdi(&field.label), render_copyable(&field.label, &field.printed, &field.value)))
         }

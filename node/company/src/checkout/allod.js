@@ -452,7 +452,7 @@
   let current = null;
 
   function setCurrentCode(code, town) {
-    current = code && { code, town, path: location.pathname };
+    current = code && { code, town, path: location.pathname, typedParts: [] };
     if (current) {
       store("sessionStorage", "current", current);
     } else {
@@ -480,6 +480,12 @@
     } else if (isLost && address.street.value === "") {
       fill(current);
     }
+  }
+
+  /** Keeps her name out of an address that has her code. A shop may put it back from her account at any load. */
+  function keepPlaceholders({ fields }) {
+    const isOurs = ([part]) => !STREETS.includes(part) && !current.typedParts.includes(part);
+    fillOnce(fields, Object.fromEntries(Object.entries(placeholders(current.code)).filter(isOurs)));
   }
 
   /** Whether she has lent for this order, and it would go out without her code. */
@@ -528,8 +534,13 @@
 
     restoring.delete(keyOf(event.target));
     const address = findAddress();
-    if (!address || ![...address.fields.values()].includes(event.target)) return;
+    const [part] = [...(address?.fields ?? [])].find(([, field]) => field === event.target) ?? [];
+    if (!part) return;
 
+    if (current && !current.typedParts.includes(part)) {
+      current.typedParts.push(part);
+      store("sessionStorage", "current", current);
+    }
     stopFilling();
     if (event.target === address.street) {
       const code = codeIn(address.street.value) ?? parseCode(address.street.value);
@@ -853,6 +864,7 @@
 
     for (const address of addresses) {
       const code = codeIn(address.street.value);
+      if (code && code === current?.code && !filling) keepPlaceholders(address);
       // The filling replaces an old code in the delivery address.
       if (!code || code === current?.code || (filling && current)) continue;
       removeCode(address);
@@ -868,6 +880,8 @@
 
   if (isSameVisit()) {
     current = load("sessionStorage", "current");
+    // An earlier version of this script may have stored it.
+    if (current) current.typedParts ??= [];
   } else {
     setCurrentCode(null);
   }

@@ -14,15 +14,22 @@ pub fn routes() -> Routes {
 
 async fn check_customer_number(api: Api, request: CheckCustomerNumber) -> Reply<NumberCheckJson> {
     let typed = request.number.trim();
-    let holder = api.output(FindByNumbers(vec![typed.to_owned()])).await?;
+    let wanted = significant_part(typed);
+    let holders = api
+        .output(FindByNumbers(vec![typed.to_owned(), wanted.clone()]))
+        .await?;
 
     let listed = with_index(&api, |index| index.contact_numbers()).await?;
-    let is_listed = listed.iter().any(|(number, _)| number == typed);
-    let wanted = significant_part(typed);
+    let contacts = listed.iter().filter(|(number, _)| number == typed).count();
     let mut numbers = listed.into_iter().map(|(number, _)| number);
     Ok(NumberCheckJson {
-        holder: holder[0].map(|id| id.to_full_string()),
-        listed_as: numbers.find(|number| !is_listed && significant_part(number) == wanted),
+        holder: holders
+            .into_iter()
+            .flatten()
+            .next()
+            .map(|id| id.to_full_string()),
+        contacts,
+        listed_as: numbers.find(|number| contacts == 0 && significant_part(number) == wanted),
     })
 }
 

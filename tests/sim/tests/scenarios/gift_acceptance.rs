@@ -236,10 +236,12 @@ fn a_company_refuses_a_gift_and_says_so_until_it_has_accepted_that_giver_and_kin
     world.set_about(bank, "invoice/1/total", "500", "shop");
     world.set_about(bank, "advert/1/text", "buy", "shop");
     let refused = world.grant_on(bank, shop, [TOTALS], GIFT);
+    world.settle();
+    let refused = world.grant_of(bank, &refused);
     accept(&mut world, shop, "bank", "invoice");
     let mixed = world.grant_on(bank, shop, [TOTALS, "advert/*/text"], GIFT);
     world.settle();
-    for grant in [refused, mixed].map(|grant| world.grant_of(bank, &grant)) {
+    for grant in [refused, world.grant_of(bank, &mixed)] {
         assert!(
             grant.given_back && grant.state == GrantState::Revoked,
             "{grant:?}"

@@ -219,6 +219,14 @@ fn place_every_kind_of_order(form: Form) {
     let before = shop.count("Lilas");
     shop.begin();
     shop.lend(4, LYON, "filled");
+    // A reload takes her name from her account again.
+    browser.run_script("window.isOld = true; location.reload()");
+    browser.wait_for_value("!window.isOld");
+    browser.find("#allod-checkout:is([data-status=filled], [data-status=missing])");
+    browser.run_script(
+        "if (document.querySelector('[data-status=missing]')) window['allod-again'].click()",
+    );
+    browser.find("#allod-checkout[data-status=filled]");
     let returning = shop.order();
     assert_has_code(&returning["shipping"], 4);
     assert_has_code(&returning["billing"], 4);

@@ -226,7 +226,7 @@ fn an_iphones_tab_and_another_apps_browser_make_no_home_unasked() {
     phone.audit_screen("phone-order-other-home");
 
     phone.follow("#first");
-    phone.wait_for_text(".decide", "Don’t lend in a private tab");
+    phone.wait_for_text(".decide", "Don’t use a private tab");
     type_details(&phone);
     phone.run_script("document.querySelector('main').left = true; location.reload()");
     phone.wait_for_value(

@@ -220,7 +220,8 @@ fn render_buttons(context: &PageContext, sent: &FormData, parcel: &ParcelLabelJs
         }
         @if carriers.is_empty() { (for_ourselves) }
         @if !invoices.is_empty() {
-            (render_read_form(context, sent, Some(Recipient::INVOICE), copy_button(say("parcel-copy-for-invoice"), false)))
+            @let copy = copy_button(say("parcel-copy-for-invoice"), false);
+            (render_read_form(context, sent, Some(Recipient::INVOICE), copy))
         }
         (footnote("parcel-told"))
         @if !carriers.is_empty() { (fold("parcel-no-carrier", for_ourselves.clone())) }

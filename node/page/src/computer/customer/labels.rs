@@ -113,8 +113,19 @@ async fn find_doubt(
 ) -> Result<Option<Html>, PageError> {
     let check = context.call(CheckCustomerNumber::new(number)).await?;
     if let Some(holder) = check.holder.filter(|holder| *holder != peer.id) {
-        let peer = petname_text(&context.load_peer(&holder).await?);
+        let holder = context.load_peer(&holder).await?;
+        let (peer, number) = (
+            petname_text(&holder),
+            holder.customer.as_deref().unwrap_or(number),
+        );
         return Ok(Some(say(msg!("page-serve-link-taken", peer, number))));
+    }
+    if check.contacts > 1 {
+        return Ok(Some(say(msg!(
+            "page-serve-link-several",
+            number,
+            count = check.contacts
+        ))));
     }
     Ok(check
         .listed_as
