@@ -208,7 +208,7 @@ async fn what_is_not_well_formed_is_refused_with_its_reason() {
         ("POST", "/v1/sync", json!([null]), "usage", "node-bad-body"),
         (
             "GET",
-            "/v1/records?limit=",
+            "/v1/records?limit=+",
             Value::Null,
             "usage",
             "node-bad-parameter",
@@ -386,7 +386,10 @@ async fn another_user_is_turned_away_with_one_sentence() {
     let serving = node.serve(&path, User("another".to_owned()), ClientLimits::default());
     let mut stream = silent(&path);
     let answer = tokio::task::spawn_blocking(move || {
-        // The refusal comes before any request is sent.
+        // A client drops an answer that comes before its request.
+        stream
+            .write_all(b"GET /v1/status HTTP/1.1\r\n\r\n")
+            .unwrap();
         let mut answer = String::new();
         stream.read_to_string(&mut answer).unwrap();
         answer
