@@ -171,7 +171,8 @@ impl OrderLoan {
                     && let Some(served) = self.correctable_number(tx)?
                     && served != order
                 {
-                    let (order, served) = (order.to_owned(), served.to_owned());
+                    let order = order.to_owned();
+                    let served = served.to_owned();
                     return Err(Refusal::ParcelOtherOrder { order, served }.into());
                 }
                 self.ask_for(tx, &peer, order)?;
@@ -191,7 +192,10 @@ impl OrderLoan {
             None => None,
         };
         let is_agreed = ask.is_some_and(|ask| ask.order.is_some());
-        Ok(self.grant.order_number().filter(|_| !is_agreed))
+        if is_agreed {
+            return Ok(None);
+        }
+        Ok(self.grant.order_number())
     }
 
     /// Gives it the number `order` in place of a `mistyped` one, and withdraws our open ask about that

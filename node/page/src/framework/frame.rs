@@ -464,9 +464,11 @@ pub fn peer_mention(peer: &str) -> Html {
 /// A petname as this page writes it where nothing else is known of the peer: "No. 4821" for a
 /// company's `customer-4821`. No customer can give herself such a name.
 pub fn shown_name(peer: &str) -> String {
-    match petname::number_in(peer).filter(|_| locale().for_company) {
-        Some(number) => allod_messages::customers::short_number(&locale(), number),
-        None => peer.to_owned(),
+    match petname::number_in(peer) {
+        Some(number) if locale().for_company => {
+            allod_messages::customers::short_number(&locale(), number)
+        }
+        _ => peer.to_owned(),
     }
 }
 

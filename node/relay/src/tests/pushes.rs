@@ -174,7 +174,8 @@ async fn a_failed_push_is_tried_again_and_an_ended_subscription_is_forgotten() {
 
 #[tokio::test]
 async fn a_refused_push_is_counted_by_its_service_and_status() {
-    let (relay, ana) = (super::capacity::measured().await, secret(1));
+    let relay = super::capacity::measured().await;
+    let ana = secret(1);
     relay.subscribe(&ana, ENDPOINT).await;
     locked(&relay.world.push_answers).insert(ENDPOINT.to_owned(), Some(403));
     relay.post_news(&ana, "first").await.unwrap();

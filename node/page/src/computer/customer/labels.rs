@@ -114,10 +114,8 @@ async fn find_doubt(
     let check = context.call(CheckCustomerNumber::new(number)).await?;
     if let Some(holder) = check.holder.filter(|holder| *holder != peer.id) {
         let holder = context.load_peer(&holder).await?;
-        let (peer, number) = (
-            petname_text(&holder),
-            holder.customer.as_deref().unwrap_or(number),
-        );
+        let peer = petname_text(&holder);
+        let number = holder.customer.as_deref().unwrap_or(number);
         return Ok(Some(say(msg!("page-serve-link-taken", peer, number))));
     }
     if check.contacts > 1 {
