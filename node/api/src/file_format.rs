@@ -62,6 +62,10 @@ formats! {
     Cii = "cii", None;
     /// An invoice or a credit note: OASIS UBL 2.
     Ubl = "ubl", None;
+    /// An Italian invoice, which may be inside a signature.
+    FatturaPa = "fatturapa", None;
+    /// A Spanish invoice.
+    Facturae = "facturae", None;
     /// A workbook, whose sheets are read as tables. It is detected by its ZIP members.
     Xlsx = "xlsx", Some("bank");
     /// Any other table.
@@ -83,7 +87,7 @@ impl Format {
     /// Whether such a file becomes one `document`, whose original is kept.
     #[must_use]
     pub const fn is_document(self) -> bool {
-        matches!(self, Self::Pdf | Self::Cii | Self::Ubl)
+        matches!(self, Self::Pdf | Self::Cii | Self::Ubl | Self::FatturaPa | Self::Facturae)
     }
 
     /// Returns the format with this name.

@@ -58,8 +58,8 @@ pub(super) enum Detection {
 pub(super) struct SearchBudget {
     pixels_left: u64,
     candidates_left: usize,
-    /// The text of the first code that is not Allod's.
-    pub(super) other_text: Option<Zeroizing<String>>,
+    /// The texts of the codes that are not Allod's, in the order in which they were found.
+    pub(super) other_texts: Vec<Zeroizing<String>>,
 }
 
 impl SearchBudget {
@@ -67,7 +67,7 @@ impl SearchBudget {
         Self {
             pixels_left,
             candidates_left: CANDIDATES_MAX,
-            other_text: None,
+            other_texts: Vec::new(),
         }
     }
 
@@ -108,7 +108,7 @@ impl SearchBudget {
                 return Some(Detection::Text(text));
             }
 
-            self.other_text.get_or_insert(text);
+            self.other_texts.push(text);
             if patterns.len() > REGROUPED_PATTERNS_MAX {
                 return None;
             }

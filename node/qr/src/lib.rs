@@ -11,5 +11,5 @@ mod detect;
 mod read;
 mod render;
 
-pub use read::{PICTURE_PIXELS_MAX, PICTURE_SIZE_MAX_BYTES, ReadError, read};
+pub use read::{PICTURE_PIXELS_MAX, PICTURE_SIZE_MAX_BYTES, ReadError, read, read_page};
 pub use render::{Code, Margin, Paint, TooLong};

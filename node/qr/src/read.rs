@@ -86,8 +86,23 @@ pub fn read(file: &[u8]) -> Result<Zeroizing<String>, ReadError> {
     greys
         .iter()
         .find_map(|grey| Search::new(grey, &mut budget).try_all_variants())
-        .or(budget.other_text)
+        .or_else(|| budget.other_texts.into_iter().next())
         .ok_or(ReadError::NoCode { width, height })
+}
+
+/// Returns the texts of other programs' codes on a page that a program has drawn, and that is
+/// therefore sharp. `rgba` has four bytes for each pixel, row by row.
+#[must_use]
+pub fn read_page(width: u32, height: u32, rgba: &[u8]) -> Vec<String> {
+    let (pixels, _) = rgba.as_chunks::<4>();
+    let greens = pixels.iter().map(|[_, green, ..]| *green).collect();
+
+    let mut budget = SearchBudget::new(PIXELS_SEARCHED_MAX);
+    if let Some(grey) = GrayImage::from_raw(width, height, greens) {
+        budget.search(&grey);
+    }
+    let texts = budget.other_texts.iter();
+    texts.map(|text| text.to_string()).collect()
 }
 
 /// Checks the dimensions in the header, then decodes the file.

@@ -77,11 +77,24 @@ impl Account {
         (!kept.is_empty()).then(|| Self::new(Form::Unknown, "", kept))
     }
 
+    /// Whether its form is one that Allod knows, so that it was checked.
+    #[must_use]
+    pub fn has_known_form(&self) -> bool {
+        self.form != Form::Unknown
+    }
+
     /// Reads an account that a statement or an e-invoice gives as a bank's code and a number. The
-    /// code's length tells its country. It is ignored if the number is a whole account.
+    /// code's length tells its country. It is ignored if the number is a whole account. In its place
+    /// may stand the name of a payment system, as in `SE:BANKGIRO`.
     #[must_use]
     pub fn from_parts(bank: &str, number: &str) -> Option<Self> {
-        Self::parse(number).or_else(|| Self::at_bank(bank, number))
+        let in_system = || {
+            let found = find(&format!("{bank} {number}")).into_iter().next();
+            found.filter(|account| matches!(account.form, Form::InSystem(_)))
+        };
+        Self::parse(number)
+            .or_else(|| Self::at_bank(bank, number))
+            .or_else(in_system)
     }
 
     fn at_bank(bank: &str, number: &str) -> Option<Self> {

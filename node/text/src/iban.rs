@@ -10,6 +10,13 @@ const LENGTHS: RangeInclusive<usize> = 15..=34;
 const COUNTRIES: &str = "AD24 AL28 AT20 BE16 BG22 CH21 CY28 CZ24 DE22 DK18 EE20 ES24 FI18 FR27 \
     GB22 GI23 GR27 HR21 HU28 IE22 IS26 IT27 LI21 LT20 LU20 LV21 MC27 MD24 ME22 MK19 MT31 NL18 \
     NO15 PL28 PT25 RO24 RS22 SE24 SI19 SK24 SM27 VA22";
+/// The countries of SEPA outside the European Economic Area.
+const OUTSIDE_EEA: [&str; 12] = [
+    "AD", "AL", "CH", "GB", "GI", "MC", "MD", "ME", "MK", "RS", "SM", "VA",
+];
+/// The Swiss bank codes that make an IBAN a QR-IBAN.
+const QR_BANK_CODES: RangeInclusive<&str> = "30000"..="31999";
+const QR_REFERENCE_DIGITS: usize = 27;
 /// The lengths of a creditor reference.
 const REFERENCE_LENGTHS: RangeInclusive<usize> = 5..=25;
 
@@ -26,6 +33,49 @@ pub fn parse(text: &str) -> Option<String> {
 pub fn parse_creditor_reference(text: &str) -> Option<String> {
     parse_with_check_digits(text)
         .filter(|code| code.starts_with("RF") && REFERENCE_LENGTHS.contains(&code.len()))
+}
+
+/// Whether a Swiss or Liechtenstein IBAN takes only transfers with a [QR
+/// reference](parse_qr_reference).
+#[must_use]
+pub fn is_qr_iban(iban: &str) -> bool {
+    (iban.starts_with("CH") || iban.starts_with("LI"))
+        && iban.get(4..9).is_some_and(|code| QR_BANK_CODES.contains(&code))
+}
+
+/// The text in the groups in which a payment part prints it, if it is a Swiss QR reference. Its
+/// last digit checks the others.
+#[must_use]
+pub fn parse_qr_reference(text: &str) -> Option<String> {
+    const CARRIES: [u8; 10] = [0, 9, 4, 6, 8, 2, 7, 1, 3, 5];
+
+    let digits: String = text.split_whitespace().collect();
+    if digits.len() != QR_REFERENCE_DIGITS || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
+        return None;
+    }
+    let carry = digits.bytes().fold(0, |carry, digit| {
+        CARRIES[usize::from((carry + (digit - b'0')) % 10)]
+    });
+
+    let groups = digits.as_bytes().rchunks(5).rev();
+    let groups = Vec::from_iter(groups.map(String::from_utf8_lossy));
+    (carry == 0).then(|| groups.join(" "))
+}
+
+/// The text in capitals and without blanks, if it has the form of a BIC (ISO 9362).
+#[must_use]
+pub fn parse_bic(text: &str) -> Option<String> {
+    let code = String::from_iter(text.split_whitespace()).to_ascii_uppercase();
+    let is_bic = [8, 11].contains(&code.len())
+        && code.bytes().all(|byte| byte.is_ascii_alphanumeric())
+        && code[4..6].bytes().all(|byte| byte.is_ascii_alphabetic());
+    is_bic.then_some(code)
+}
+
+/// Whether a SEPA transfer to this IBAN must name its bank's BIC.
+#[must_use]
+pub fn needs_bic(iban: &str) -> bool {
+    OUTSIDE_EEA.iter().any(|country| iban.starts_with(country))
 }
 
 /// Whether an IBAN is of a country of SEPA.

@@ -284,6 +284,11 @@ pub fn parse_measure(written: &str) -> Option<&'static str> {
         .or_else(|| look_up(written.strip_suffix('.')?))
 }
 
+/// Whether ISO 4217 has a currency with this code.
+pub fn is_known_currency(code: &str) -> bool {
+    is_currency_code(code) && parse_measure(code) == Some(code) && is_currency(code)
+}
+
 pub fn is_currency_code(measure: &str) -> bool {
     measure.len() == 3 && measure.bytes().all(|byte| byte.is_ascii_uppercase())
 }

@@ -176,7 +176,7 @@ fn text_is_found_in_forms_and_beside_unknown_colours() {
 #[test]
 fn the_node_takes_no_malformed_value_from_a_child() {
     let lie = json!(["Cii", {
-        "category": "Bill", "author": format!("\u{1b}[2J{}", "x".repeat(999)), "currency": "euros", "iban": "DE00",
+        "category": "Bill", "author": format!("\u{1b}[2J{}", "x".repeat(999)), "currency": "euros", "iban": "--",
         "date": {"year": 2026, "month": 2, "day": 31}, "amount": {"coefficient": i64::MAX, "scale": 0},
         "discounts": [[{"year": 2026, "month": 2, "day": 31}, {"coefficient": 1, "scale": 0}]],
         "direct_debit": false, "is_exact": true, "is_sign_guessed": false, "text": "\u{202e}tea",

@@ -22,6 +22,12 @@ pub(super) fn detect_format(bytes: &[u8], name: &str) -> Result<Format, LooksLik
     if is_pdf(bytes) {
         return Ok(Format::Pdf);
     }
+    if let Some(content) = document::signed_content(bytes)
+        && let Ok(format) = detect_format(&content, name)
+        && format.is_document()
+    {
+        return Ok(format);
+    }
 
     // This comes before the rest, since a mail may contain a vCard or binary data.
     if super::mail_fields::recognises(&bytes[..bytes.len().min(SNIFF_MAX_BYTES)]) {
@@ -81,6 +87,8 @@ fn recognises(format: Format, beginning: &str) -> bool {
         Format::Amazon => amazon::recognises(beginning),
         Format::Cii => document::is_cii(beginning),
         Format::Ubl => document::is_ubl(beginning),
+        Format::FatturaPa => document::is_fattura_pa(beginning),
+        Format::Facturae => document::is_facturae(beginning),
         Format::Csv => csv::recognises(beginning),
         // These are not recognised by the beginning of their text.
         Format::Allod | Format::Pdf | Format::Xlsx => false,

@@ -1,8 +1,9 @@
 //! Reads a bill or another document into a `document` record.
 //!
-//! A document is a PDF or an invoice in XML. An invoice in XML is exact, alone or inside a PDF. All
-//! that is taken from the text of a PDF is a guess, and the record lists it as one. A PDF of which
-//! nothing can be read is still a document. In variable names, a "reading" is the
+//! A document is a PDF or an invoice in XML. An invoice in XML is exact, alone or inside a PDF, and
+//! so is a payment part. All that is taken from prose is a guess, and the record lists it as one,
+//! except an amount that the bill's own sum confirms. A PDF of which nothing can be read is still a
+//! document. In variable names, a "reading" is the
 //! [`DocumentContent`] that was extracted from a document.
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -11,8 +12,11 @@ mod guess;
 mod invoice;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod mail;
+mod payment_part;
 mod pdf;
 mod rows;
+mod signed;
+mod sums;
 
 use std::path::Path;
 
@@ -26,6 +30,7 @@ use allod_protocol::model::{
 };
 use allod_text::{
     account::{self, Account},
+    iban,
     untrusted::{plain, plain_lines},
     vocabulary::is_currency_code,
 };
@@ -35,7 +40,11 @@ use sha2::{Digest, Sha256};
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::confined::*;
 pub use self::guess::mail::{is_about_money, is_named_like_invoice, looks_like_bill};
-pub(super) use self::invoice::{is_cii, is_ubl};
+use self::{payment_part::PaymentPart, rows::Row, sums::Sums};
+pub(super) use self::{
+    invoice::{is_cii, is_facturae, is_fattura_pa, is_ubl},
+    signed::signed_content,
+};
 pub use super::limits::DOCUMENT_MAX_BYTES;
 use super::{
     EncodedImport, Hints, ImportError, ImportItem, Imported, LooksLike, Notes,
@@ -48,6 +57,8 @@ const ID_DIGITS: usize = 24;
 const DISCOUNTS_MAX: usize = 4;
 /// The most instalments of one schedule, which are two years of monthly ones.
 const INSTALMENTS_MAX: usize = 24;
+/// For how many amounts of a bill the line is kept.
+const AMOUNT_LINES_MAX: usize = 16;
 
 /// A PDF or an invoice in XML, and the values that were extracted from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -91,6 +102,9 @@ pub struct DocumentContent {
     /// The accounts that it names in any country's form, as [`account::join`] lists them. One may
     /// be the customer's own.
     pub iban: Option<String>,
+    /// Who holds its first account, and the BIC of that account's bank.
+    pub payee: Option<String>,
+    pub bic: Option<String>,
     /// What it asks to be quoted with a transfer.
     pub payment_reference: Option<String>,
     /// Whether it asks the reader for a transfer. An account in its footer alone does not.
@@ -99,8 +113,16 @@ pub struct DocumentContent {
     pub direct_debit: bool,
     /// Whether it asks the reader to pay, so that no running direct debit covers it.
     pub is_paid_by_hand: bool,
-    /// Whether the values come from XML. Otherwise each of them is a guess.
+    /// Whether the values come from XML. Otherwise each is a guess, unless something confirms it.
     pub is_exact: bool,
+    /// Whether a payment part states its issuer, its currency and how to pay it.
+    pub has_payment_part: bool,
+    /// Whether its payment part or its own sum confirms what it asks for.
+    pub is_amount_confirmed: bool,
+    /// Amounts in its prose, each with its line. What it asks for comes first.
+    pub amount_lines: Vec<(Decimal, String)>,
+    /// Its days in the other order of day and month, if it proves neither.
+    pub other_days: Option<OtherDays>,
     /// Whether exact values leave open who owes whom.
     pub is_sign_guessed: bool,
     /// Whether the due day of an exact invoice comes from terms in words.
@@ -108,6 +130,26 @@ pub struct DocumentContent {
     pub details: Details,
     /// The words by which the document is found.
     pub text: String,
+}
+
+/// The days of a bill as they read in the order that was not guessed.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct OtherDays {
+    pub is_month_first: bool,
+    pub date: Option<Date>,
+    pub due: Option<Date>,
+    pub instalments: Vec<(Date, Decimal)>,
+}
+
+impl OtherDays {
+    fn sanitised(mut self) -> Self {
+        sanitise_amounts_by_day(&mut self.instalments, INSTALMENTS_MAX);
+        Self {
+            date: self.date.filter(is_valid_day),
+            due: self.due.filter(is_valid_day),
+            ..self
+        }
+    }
 }
 
 /// What a document says about the person's contract, and about how to reach its issuer. Anybody can
@@ -187,7 +229,39 @@ pub fn record_path_for(fingerprint: &str) -> RecordPath {
 /// the guessing rules through this function.
 #[must_use]
 pub fn guess(text: &str) -> DocumentContent {
-    guess::guess_content(&rows::from_text(text)).sanitised()
+    let rows = rows::from_text(text);
+    read_prose(&rows, &PaymentPart::find_printed(&rows)).sanitised()
+}
+
+/// Reads a document that has no XML from its rows and its payment `parts`.
+fn read_prose(rows: &[Row], parts: &[PaymentPart]) -> DocumentContent {
+    let mut content = guess::guess_content(rows);
+    let is_settled_otherwise =
+        content.category == Category::CreditNote || content.subtype == Some(Subtype::Quote);
+    if parts.is_empty() || is_settled_otherwise {
+        return content;
+    }
+
+    if content.category != Category::Bill {
+        content = DocumentContent {
+            amount: parts[0].amount,
+            author: Some(parts[0].payee.clone()),
+            ..guess::guess_bill_without_amount(rows)
+        };
+    }
+    match PaymentPart::merge(parts) {
+        Some(part) => part.state_in(&mut content),
+        None => content.is_amount_confirmed = false,
+    }
+    content
+}
+
+/// Holds what was guessed about a bill or a credit note against the other amounts in its text.
+fn with_checked_amount(mut content: DocumentContent) -> DocumentContent {
+    if content.category != Category::Other {
+        Sums::of(&content.text).check(&mut content);
+    }
+    content
 }
 
 impl DocumentFile {
@@ -204,7 +278,7 @@ impl DocumentFile {
                 parsed.map(|(_, reading)| reading).unwrap_or_default(),
             )
         } else {
-            parsed.filter(|(format, _)| matches!(format, Format::Cii | Format::Ubl))?
+            parsed.filter(|(format, _)| format.is_document())?
         };
         let file_name = truncate_label(&plain(name.rsplit(['/', '\\']).next().unwrap_or_default()));
 
@@ -232,7 +306,9 @@ impl DocumentFile {
     /// The fields of its record.
     #[must_use]
     pub fn fields(&self) -> Vec<(FieldName, Value)> {
-        let media_type = if self.format == Format::Pdf {
+        let media_type = if self.file_name.to_ascii_lowercase().ends_with(".p7m") {
+            "application/pkcs7-mime"
+        } else if self.format == Format::Pdf {
             "application/pdf"
         } else {
             "application/xml"
@@ -309,6 +385,8 @@ impl DocumentContent {
             ("former_amount", money(self.former_amount)),
             ("currency", optional_text(&self.currency)),
             ("iban", optional_text(&self.iban)),
+            ("payee", optional_text(&self.payee)),
+            ("bic", optional_text(&self.bic)),
             ("payment_reference", optional_text(&self.payment_reference)),
             ("direct_debit", direct_debit),
             ("customer_number", optional_text(&details.customer_number)),
@@ -321,12 +399,16 @@ impl DocumentContent {
         let mut guessed = Vec::new();
         for (name, value) in &values {
             let is_guess = match *name {
-                "amount" | "payable" => self.is_sign_guessed,
-                "due" => self.is_due_guessed,
+                "amount" | "payable" if self.is_exact => self.is_sign_guessed,
+                "amount" | "payable" => !self.is_amount_confirmed,
+                "due" => !self.is_exact || self.is_due_guessed,
                 "yearly_kwh" | "renews_on" => true,
-                _ => false,
+                "author" | "currency" | "payee" | "bic" | "payment_reference" => {
+                    !self.is_exact && !self.has_payment_part
+                }
+                _ => !self.is_exact,
             };
-            if self.has_values() && value.is_some() && (!self.is_exact || is_guess) {
+            if self.has_values() && value.is_some() && is_guess {
                 guessed.push(Scalar::Text((*name).to_owned()));
             }
         }
@@ -335,7 +417,16 @@ impl DocumentContent {
         let asks_transfer = self
             .asks_transfer
             .then_some(Value::Scalar(Scalar::Boolean(true)));
+        let line = |(amount, line): &(Decimal, String)| (amount.to_string(), Scalar::Text(line.clone()));
+        let amount_lines = Value::Map(self.amount_lines.iter().map(line).collect());
+        let other_days = self.other_days.clone().unwrap_or_default();
+        let is_month_first = Value::Scalar(Scalar::Boolean(!other_days.is_month_first));
         let others = [
+            ("amount_lines", (!self.amount_lines.is_empty()).then_some(amount_lines)),
+            ("month_first", self.other_days.is_some().then_some(is_month_first)),
+            ("other_date", day(other_days.date)),
+            ("other_due", day(other_days.due)),
+            ("other_instalments", amounts_by_day(&other_days.instalments)),
             ("asks_transfer", asks_transfer),
             ("display_name", optional_text(&self.display_name)),
             (
@@ -392,12 +483,16 @@ impl DocumentContent {
         if self.lacks_credited_amount() && mail.category == Category::CreditNote {
             self.amount = mail.amount;
             self.currency.clone_from(&mail.currency);
+            self.is_amount_confirmed = mail.is_amount_confirmed;
+            self.amount_lines.clone_from(&mail.amount_lines);
         }
     }
 
     fn accounts(&self) -> impl Iterator<Item = Account> {
         let listed = self.iban.as_deref().unwrap_or_default();
-        listed.split(',').filter_map(Account::parse)
+        // An invoice in XML may name an account in a form that prose would not be searched for.
+        let is_exact = self.is_exact;
+        account::split(listed).filter(move |account| is_exact || account.has_known_form())
     }
 
     /// Whether it is a bill that asks for money and names no due day.
@@ -458,7 +553,15 @@ impl DocumentContent {
         sanitise_amounts_by_day(&mut self.instalments, INSTALMENTS_MAX);
 
         let accounts = account::join(self.accounts());
+        let lines = self.amount_lines.into_iter().take(AMOUNT_LINES_MAX);
+        let lines = lines.filter(|(amount, _)| is_valid_amount(amount));
         Self {
+            amount_lines: lines
+                .filter_map(|(amount, line)| Some((amount, shorten(plain(&line))?)))
+                .collect(),
+            other_days: self.other_days.map(OtherDays::sanitised),
+            payee: self.payee.as_deref().map(plain).and_then(shorten),
+            bic: self.bic.as_deref().and_then(iban::parse_bic),
             heading: self.heading.as_deref().map(plain).and_then(shorten),
             author: self.author.and_then(shorten),
             display_name: self.display_name.as_deref().map(plain).and_then(shorten),
@@ -601,6 +704,8 @@ fn to_import_result(
 /// Parses a PDF or an invoice in XML, and calls `on_progress` with the content each time that more
 /// of it is known. The last call has the best result. There is no call if nothing can be read.
 fn parse(bytes: &[u8], on_progress: &mut dyn FnMut(Format, DocumentContent)) {
+    let content = signed_content(bytes);
+    let bytes = content.as_deref().unwrap_or(bytes);
     if let Some(bytes) = find_pdf(bytes) {
         pdf::read(bytes, &mut |reading| {
             on_progress(Format::Pdf, reading.sanitised())

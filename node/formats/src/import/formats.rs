@@ -30,9 +30,9 @@ pub(super) fn read(
         Format::Edf => edf::read(bytes, hints),
         Format::GoogleContacts => google_contacts::read(bytes, hints),
         Format::Amazon => amazon::read(bytes, hints),
-        Format::Pdf => document::import(bytes, hints),
-        Format::Cii => document::import(bytes, hints),
-        Format::Ubl => document::import(bytes, hints),
+        Format::Pdf | Format::Cii | Format::Ubl | Format::FatturaPa | Format::Facturae => {
+            document::import(bytes, hints)
+        }
         Format::Xlsx => xlsx::read(bytes, hints),
         Format::Csv => csv::read(bytes, hints),
     }

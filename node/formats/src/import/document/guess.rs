@@ -1,30 +1,32 @@
 //! Guesses what a bill says from the rows of its text.
 //!
-//! A value comes after its label or below it. No rule knows one company's layout. A document is
-//! taken for a bill only if it calls itself one and has a total.
+//! A value comes after its label or below it. No rule knows one company's layout. A guess need not
+//! be right, since it counts only once something confirms it.
 
 mod collection;
 mod details;
 mod instalments;
-mod labels;
+pub(super) mod labels;
 pub(super) mod mail;
 pub(super) mod terms;
 #[cfg(test)]
 mod tests;
 pub(super) mod transfer;
-mod values;
+pub(super) mod values;
 
 use std::{cmp::Reverse, ops::Range};
 
 use allod_api::Subtype;
 use allod_protocol::model::value::{Date, Decimal};
-use allod_text::account;
+use allod_text::{account, vocabulary::WORDS};
 use itertools::Itertools;
 
 use self::{collection::Collection, labels::Role, values::Money};
 use super::{
-    Category, Details, DocumentContent,
+    Category, Details, DocumentContent, OtherDays,
     rows::{self, Cell, Row},
+    sums::Sums,
+    with_checked_amount,
 };
 use crate::import::cell_parsing::parse_plain_number;
 
@@ -33,8 +35,6 @@ const HEAD_ROWS: usize = 40;
 const HEADING_WORDS_MAX: usize = 8;
 /// Another column may put one row between a label and the value below it.
 const BELOW_ROWS: usize = 2;
-/// A reminder's sum stands within this many rows below the open amount, after its fees.
-const FEE_ROWS: usize = 4;
 const NAME_WORDS_MAX: usize = 6;
 /// These words also head a list of appointments, or a summary of the last bill.
 const VAGUE_REMINDERS: [&str; 3] = ["reminder", "rappel", "herinnering"];
@@ -63,26 +63,36 @@ const LEGAL_FORMS: [&str; 28] = [
 
 /// Guesses a document's values from its rows. One of no known sort gets only its text.
 pub(super) fn guess_content(rows: &[Row]) -> DocumentContent {
-    let sheet = LabelledRows::new(rows);
     let text = rows::to_text(rows);
-    let known = sheet
-        .as_bill(&text)
-        .or_else(|| sheet.as_other(&text))
-        .or_else(|| sheet.as_price_notice(&text));
-    let Some(content) = known else {
-        return DocumentContent {
-            text,
-            ..DocumentContent::default()
-        };
-    };
-
-    let author = sheet.author();
-    let is_month_first = sheet.is_month_first_with(content.currency.as_deref());
+    let content = LabelledRows::read_in_both_orders(rows, |sheet| {
+        let bill = sheet.as_bill(&text).map(with_checked_amount);
+        let content = bill
+            .or_else(|| sheet.as_other(&text))
+            .or_else(|| sheet.as_price_notice(&text))
+            .or_else(|| sheet.as_foreign_bill(&text))?;
+        let author = sheet.author();
+        Some(DocumentContent {
+            details: sheet.details(author.as_deref()),
+            author,
+            ..content
+        })
+    });
     DocumentContent {
-        details: sheet.details(author.as_deref(), is_month_first),
-        author,
         text,
-        ..content
+        ..content.unwrap_or_default()
+    }
+}
+
+/// Guesses the other values of a document that is known to be a bill.
+pub(super) fn guess_bill_without_amount(rows: &[Row]) -> DocumentContent {
+    let total = Money {
+        amount: Decimal::new(1, 0),
+        currency: None,
+    };
+    DocumentContent {
+        amount: None,
+        payable: None,
+        ..LabelledRows::new(rows).to_content(Category::Bill, total, rows::to_text(rows))
     }
 }
 
@@ -93,21 +103,19 @@ pub(super) fn says_collected(text: &str) -> bool {
 
 /// Guesses the details of a document that `author` issued.
 pub(super) fn guess_details(rows: &[Row], author: Option<&str>) -> Details {
-    let sheet = LabelledRows::new(rows);
-    sheet.details(author, sheet.is_month_first_with(None))
+    LabelledRows::new(rows).details(author)
 }
 
 /// Gives an exact invoice the text of its pages, and guesses from them what its XML leaves out.
 pub(super) fn complete_invoice(mut invoice: DocumentContent, rows: &[Row]) -> DocumentContent {
     let sheet = LabelledRows::new(rows);
-    let is_month_first = sheet.is_month_first_with(invoice.currency.as_deref());
     invoice.text = rows::to_text(rows);
 
     if invoice.lacks_due_day() {
-        invoice.due = sheet.due(invoice.date, is_month_first, &invoice.text);
+        invoice.due = sheet.due(invoice.date, &invoice.text);
         invoice.is_due_guessed = true;
     }
-    let printed = sheet.details(None, is_month_first);
+    let printed = sheet.details(None);
     invoice.details.yearly_kwh = printed.yearly_kwh.or(invoice.details.yearly_kwh);
     invoice.details.renews_on = printed.renews_on;
     invoice
@@ -117,6 +125,9 @@ pub(super) fn complete_invoice(mut invoice: DocumentContent, rows: &[Row]) -> Do
 struct LabelledRows<'r> {
     rows: &'r [Row],
     labels: Vec<Label<'r>>,
+    /// How a day such as 03/04 is read, and whether the document proves that.
+    is_month_first: bool,
+    is_order_proven: bool,
 }
 
 /// Words such as "Total" or "Due date", which say what a nearby value is.
@@ -173,32 +184,78 @@ impl<'r> LabelledRows<'r> {
                 }
             }
         }
-        Self { rows, labels }
+
+        // Only a day that is valid in one order proves it, or a currency other than a dollar.
+        let text = rows::to_text(rows);
+        let currency = values::currency_code(None, &text);
+        let mut days = text.split(['\n', '\t']).flat_map(values::find_dates);
+        let proof = days.find(|day| day.day_first.is_some() != day.month_first.is_some());
+        Self {
+            rows,
+            labels,
+            is_order_proven: proof.is_some()
+                || currency.is_some_and(|code| !WORDS.may_stand_for("$", code)),
+            is_month_first: proof.map_or(currency == Some("USD"), |day| day.day_first.is_none()),
+        }
     }
 
-    /// The document as a bill or a credit note, if it calls itself one and has a total.
+    /// Reads a document, and if that proves no order of day and month, its days in the other too.
+    fn read_in_both_orders(
+        rows: &'r [Row],
+        read: impl Fn(&Self) -> Option<DocumentContent>,
+    ) -> Option<DocumentContent> {
+        let mut sheet = Self::new(rows);
+        let mut content = read(&sheet)?;
+        sheet.is_month_first = !sheet.is_month_first;
+        if !sheet.is_order_proven
+            && let Some(other) = read(&sheet)
+            && [other.date, other.due] != [content.date, content.due]
+        {
+            content.other_days = Some(OtherDays {
+                is_month_first: sheet.is_month_first,
+                date: other.date,
+                due: other.due,
+                instalments: other.instalments,
+            });
+        }
+        Some(content)
+    }
+
+    /// The document as a bill or a credit note, if it calls itself one and has an amount.
     fn as_bill(&self, text: &str) -> Option<DocumentContent> {
+        let is_reminder = self.subtype() == Some(Subtype::Reminder);
+        let category = self.category().or(is_reminder.then_some(Category::Bill))?;
         if self.denies_being_bill() {
             return None;
         }
 
-        let mut total = self.total().or_else(|| collection::find_demand(text));
-        let mut category = self.category();
-        // A reminder is often a letter, with its amount in a sentence.
-        if self.subtype() == Some(Subtype::Reminder) {
-            total = total.or_else(|| mail::find_billed_amount(text));
-            category = category.or(Some(Category::Bill));
-        }
-
-        if total.is_none() && category == Some(Category::CreditNote) {
-            return self.as_credit_without_amount(text);
-        }
-
-        let mut bill = self.to_content(category?, total?, text.to_owned());
+        let Some(total) = self.total().or_else(|| find_unlabelled_total(text)) else {
+            let is_credit = category == Category::CreditNote;
+            return is_credit.then(|| self.as_credit_without_amount(text))?;
+        };
+        let mut bill = self.to_content(category, total, text.to_owned());
         let issued = bill.date;
-        let is_month_first = self.is_month_first_with(bill.currency.as_deref());
-        self.complete_terms(&mut bill, issued, is_month_first);
+        self.complete_terms(&mut bill, issued);
         Some(bill)
+    }
+
+    /// The document as a bill in a language that has no labels here: it adds tax to an amount, or
+    /// it has a sum and an account. Only the person can confirm that.
+    fn as_foreign_bill(&self, text: &str) -> Option<DocumentContent> {
+        let sums = Sums::of(text);
+        let is_payable = sums.last_sum().is_some() && !account::find(text).is_empty();
+        let is_known = self.heading().is_some()
+            || self.denies_being_bill()
+            || self.labels_with_role(Role::Statement).next().is_some();
+        if is_known || !is_payable && !sums.has_taxed_sum() {
+            return None;
+        }
+
+        let bill = self.to_content(Category::Bill, find_unlabelled_total(text)?, text.to_owned());
+        Some(DocumentContent {
+            is_amount_confirmed: false,
+            ..with_checked_amount(bill)
+        })
     }
 
     /// The document as a credit note whose amount can't be read, if it names a bill. That bill is
@@ -220,18 +277,13 @@ impl<'r> LabelledRows<'r> {
     }
 
     /// Adds to a bill of the day `issued` what its words say about when it is paid.
-    fn complete_terms(
-        &self,
-        bill: &mut DocumentContent,
-        issued: Option<Date>,
-        is_month_first: bool,
-    ) {
+    fn complete_terms(&self, bill: &mut DocumentContent, issued: Option<Date>) {
         if bill.direct_debit && bill.lacks_due_day() {
-            let mut renewals = self.labelled_dates(Role::Renewal, is_month_first);
+            let mut renewals = self.labelled_dates(Role::Renewal);
             bill.due = renewals.find(|day| Some(*day) >= issued);
         }
         if bill.category == Category::Bill {
-            instalments::add_to(bill, issued, is_month_first);
+            instalments::add_to(bill, issued, self.is_month_first);
         }
     }
 
@@ -262,7 +314,7 @@ impl<'r> LabelledRows<'r> {
     fn schedule_heading(&self, text: &str) -> Option<&Label<'r>> {
         let named = self.labels_with_role(Role::Schedule).next();
         let lists_debits = collection::read(text) == Collection::Automatic
-            && self.instalments(self.is_month_first_with(None)).len() > 1;
+            && self.instalments().len() > 1;
         if named.is_none() && lists_debits {
             self.heading()
         } else {
@@ -277,7 +329,7 @@ impl<'r> LabelledRows<'r> {
             .map(|cell| cell.text.as_str())
             .filter(|cell| cell.split_whitespace().count() <= HEADING_WORDS_MAX);
         let notice = mail::find_notice_in_letter(headings, text)?;
-        let date = self.date(self.is_month_first_with(notice.currency.as_deref()));
+        let date = self.date();
         Some(DocumentContent {
             // Without a date of its own, the first one on the document is that of the change.
             date: date.filter(|date| Some(*date) != notice.due),
@@ -288,12 +340,11 @@ impl<'r> LabelledRows<'r> {
     /// Gathers the values of a document that asks for no payment. The amount of a schedule is its
     /// usual instalment, and a payslip has none.
     fn to_other(&self, subtype: Subtype, total: Option<Money>, text: String) -> DocumentContent {
-        let is_month_first = self.is_month_first_with(values::currency_code(None, &text));
         let mut instalments = Vec::new();
-        let mut date = self.date(is_month_first);
+        let mut date = self.date();
         let money = match subtype {
             Subtype::Schedule => {
-                instalments = self.instalments(is_month_first);
+                instalments = self.instalments();
                 date = date.filter(|date| instalments.iter().all(|(day, _)| day != date));
                 usual_amount(&instalments).or_else(|| mail::find_monthly_amount(&text))
             }
@@ -318,7 +369,7 @@ impl<'r> LabelledRows<'r> {
     }
 
     /// The days of a schedule with their amounts, which stand beside them or in the row below.
-    fn instalments(&self, is_month_first: bool) -> Vec<(Date, Money)> {
+    fn instalments(&self) -> Vec<(Date, Money)> {
         let text = rows::to_text(self.rows);
         let lines = text.lines().collect_vec();
         let mut instalments = Vec::new();
@@ -328,7 +379,7 @@ impl<'r> LabelledRows<'r> {
                 .any(|(role, _)| matches!(role, Role::Gross | Role::Total | Role::Issued));
             let days = values::find_dates(line)
                 .iter()
-                .filter_map(|day| day.resolve(is_month_first))
+                .filter_map(|day| day.resolve(self.is_month_first))
                 .collect_vec();
             let mut amounts = values::find_amounts_among_dates(line);
             if amounts.is_empty()
@@ -359,15 +410,15 @@ impl<'r> LabelledRows<'r> {
 
     /// The due day of a bill of the day `issued`: the date with that label, or else the day by its
     /// terms.
-    fn due(&self, issued: Option<Date>, is_month_first: bool, text: &str) -> Option<Date> {
-        self.labelled_due_dates(is_month_first)
+    fn due(&self, issued: Option<Date>, text: &str) -> Option<Date> {
+        self.labelled_due_dates()
             .find(|due| Some(*due) >= issued)
-            .or_else(|| terms::due_by_text(text, issued?, is_month_first))
+            .or_else(|| terms::due_by_text(text, issued?, self.is_month_first))
     }
 
     /// The dates with the label of a due day, unless they are the deadline of a discount.
-    fn labelled_due_dates(&self, is_month_first: bool) -> impl Iterator<Item = Date> {
-        let day = move |text| first_date(text, is_month_first);
+    fn labelled_due_dates(&self) -> impl Iterator<Item = Date> {
+        let day = move |text| first_date(text, self.is_month_first);
         self.labels_with_role(Role::Due)
             .filter(|label| !terms::offers_discount(&label.cell.text))
             .filter_map(move |label| self.texts_near(label).find_map(day))
@@ -378,8 +429,7 @@ impl<'r> LabelledRows<'r> {
         let is_credit =
             category == Category::CreditNote || total.amount.is_negative() || self.is_self_billed();
         let currency = values::currency_code(total.currency, &text);
-        let is_month_first = self.is_month_first_with(currency);
-        let date = self.date(is_month_first);
+        let date = self.date();
         let subtype = if is_credit { None } else { self.subtype() };
 
         let mut references = self.references();
@@ -401,10 +451,10 @@ impl<'r> LabelledRows<'r> {
             total.amount
         };
         let payable = self
-            .remaining_amount()
+            .remaining_amount(&text)
             .filter(|rest| *rest != total.amount && (!is_credit || *rest == Decimal::new(0, 0)));
         let due = self
-            .labelled_due_dates(is_month_first)
+            .labelled_due_dates()
             .find(|due| Some(*due) >= date);
         let former = self.largest_amount(&[Role::Former]);
         let (accounts, asks_transfer) = transfer::find_accounts(&text);
@@ -438,7 +488,7 @@ impl<'r> LabelledRows<'r> {
             reading.payable = Some(Decimal::new(0, 0));
         }
         if reading.lacks_due_day() {
-            reading.due = self.due(date, is_month_first, &reading.text);
+            reading.due = self.due(date, &reading.text);
         }
 
         for label in self
@@ -446,7 +496,7 @@ impl<'r> LabelledRows<'r> {
             .take(super::DISCOUNTS_MAX)
         {
             let line = rows::to_text(&self.rows[label.row..=label.row]);
-            add_discount(&mut reading, &line, is_month_first);
+            add_discount(&mut reading, &line, self.is_month_first);
         }
         reading
     }
@@ -454,8 +504,8 @@ impl<'r> LabelledRows<'r> {
     /// The amount that is left to pay, according to the document's labels. It is zero if the
     /// document is marked as paid, and negative if the company owes a refund. Returns `None` if no
     /// label gives it.
-    fn remaining_amount(&self) -> Option<Decimal> {
-        if self.labels_with_role(Role::Paid).next().is_some() {
+    fn remaining_amount(&self, text: &str) -> Option<Decimal> {
+        if collection::says_paid(text) {
             return Some(Decimal::new(0, 0));
         }
 
@@ -463,25 +513,9 @@ impl<'r> LabelledRows<'r> {
             .largest_amount(&[Role::Left])
             .or_else(|| self.largest_amount(&[Role::Payable]));
         match stated {
-            Some(stated) => Some(self.sum_with_fees(stated.amount).unwrap_or(stated.amount)),
+            Some(stated) => Some(stated.amount),
             None => Some(as_negative(self.largest_amount(&[Role::Refund])?.amount)),
         }
-    }
-
-    /// The larger sum that a reminder states just below the amount that is `open`.
-    fn sum_with_fees(&self, open: Decimal) -> Option<Decimal> {
-        if self.subtype() != Some(Subtype::Reminder) {
-            return None;
-        }
-
-        let row = self.labels_with_role(Role::Left).last()?.row;
-        self.labels
-            .iter()
-            .filter(|label| matches!(label.role, Role::Total | Role::Payable))
-            .filter(|label| label.row > row && label.row <= row + FEE_ROWS)
-            .flat_map(|label| self.amounts_for(label))
-            .map(|money| money.amount)
-            .find(|sum| sum.millionths() > open.millionths())
     }
 
     /// Whether the document is a correction or a reminder, by the first such label near its top.
@@ -564,28 +598,12 @@ impl<'r> LabelledRows<'r> {
         asked.is_some() && !is_of_credit_card
     }
 
-    /// The amount that a credit note says it credits, unless a total follows, which adds the tax.
-    fn credited_amount(&self) -> Option<Money> {
-        let has_amount = |label: &&Label<'r>| !self.amounts_for(label).is_empty();
-        let last_sum = self
-            .labels
-            .iter()
-            .filter(|label| matches!(label.role, Role::Credited | Role::Gross | Role::Total))
-            .rfind(has_amount)?;
-        if last_sum.role != Role::Credited || self.category() != Some(Category::CreditNote) {
-            return None;
-        }
-        self.largest_amount(&[Role::Credited])
-    }
-
-    /// The bill's total: what it credits, or else the largest amount that is labelled as including
-    /// tax, or else as a total or as payable, or else as a premium or a debit, or else as a tax.
+    /// The largest amount that is labelled as including tax, or else as a total or as payable, or
+    /// else as a premium or a debit.
     fn total(&self) -> Option<Money> {
-        self.credited_amount()
-            .or_else(|| self.largest_amount(&[Role::Gross]))
+        self.largest_amount(&[Role::Gross])
             .or_else(|| self.largest_amount(&[Role::Total, Role::Payable, Role::Left]))
             .or_else(|| self.largest_amount(&[Role::Premium, Role::Collected]))
-            .or_else(|| self.largest_amount(&[Role::Tax]))
     }
 
     /// The amount with the largest absolute value that has a label with one of these roles. The
@@ -617,25 +635,13 @@ impl<'r> LabelledRows<'r> {
         }
     }
 
-    /// Whether the document writes the month before the day, judged by its first date that is valid
-    /// in only one order, or else by its `currency`.
-    fn is_month_first_with(&self, currency: Option<&str>) -> bool {
-        let mut days = self
-            .rows
-            .iter()
-            .flatten()
-            .flat_map(|cell| values::find_dates(&cell.text));
-        days.find(|day| day.day_first.is_some() != day.month_first.is_some())
-            .map_or(currency == Some("USD"), |day| day.day_first.is_none())
-    }
-
     /// The date on which the document was issued. It is the date with the best label, or one beside
     /// a heading, or else the first one near the top whose row has no label for a due date or
     /// another day.
-    fn date(&self, is_month_first: bool) -> Option<Date> {
+    fn date(&self) -> Option<Date> {
         let labelled = [Role::Issued, Role::Date]
             .into_iter()
-            .flat_map(|role| self.labelled_dates(role, is_month_first));
+            .flat_map(|role| self.labelled_dates(role));
         let headings = self.top_labels().filter(|label| {
             matches!(
                 label.role,
@@ -644,7 +650,7 @@ impl<'r> LabelledRows<'r> {
         });
         let beside = headings
             .flat_map(|label| self.texts_after(label))
-            .filter_map(|text| first_date(text, is_month_first));
+            .filter_map(|text| first_date(text, self.is_month_first));
         let rows_with_other_days: Vec<_> = self
             .labels_with_role(Role::Due)
             .chain(self.labels_with_role(Role::OtherDay))
@@ -662,13 +668,13 @@ impl<'r> LabelledRows<'r> {
             .filter(|(row, _)| !rows_with_other_days.contains(row));
         let unlabelled = rows
             .flat_map(|(_, row)| row)
-            .filter_map(|cell| first_date(&cell.text, is_month_first));
+            .filter_map(|cell| first_date(&cell.text, self.is_month_first));
         labelled.chain(beside).chain(unlabelled).next()
     }
 
     /// The dates beside or below the labels with this role.
-    fn labelled_dates(&self, role: Role, is_month_first: bool) -> impl Iterator<Item = Date> {
-        let day = move |text| first_date(text, is_month_first);
+    fn labelled_dates(&self, role: Role) -> impl Iterator<Item = Date> {
+        let day = move |text| first_date(text, self.is_month_first);
         self.labels_with_role(role)
             .filter_map(move |label| self.texts_near(label).find_map(day))
     }
@@ -782,6 +788,15 @@ impl<'r> LabelledRows<'r> {
             .find(|cell| cell.left < label.cell.right && label.cell.left < cell.right)
             .map(|cell| cell.text.as_str())
     }
+}
+
+/// The last sum in a text, or else its largest price.
+fn find_unlabelled_total(text: &str) -> Option<Money> {
+    let amounts = text.lines().flat_map(values::find_amounts_among_dates);
+    let sum = Sums::of(text).last_sum();
+    amounts
+        .filter(|money| sum.map_or(money.currency.is_some(), |sum| money.amount == sum))
+        .max_by_key(|money| money.amount.millionths().map(i128::abs))
 }
 
 /// The subtype of a document that is not a bill, by the role of its heading.

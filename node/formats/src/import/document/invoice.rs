@@ -1,8 +1,11 @@
-//! Reads an invoice in XML: UN/CEFACT's Cross Industry Invoice, its forerunner in ZUGFeRD 1, and
-//! OASIS UBL.
+//! Reads an invoice in XML: UN/CEFACT's Cross Industry Invoice, its forerunner in ZUGFeRD 1, OASIS
+//! UBL, and the Italian and the Spanish format.
 //!
-//! Factur-X, ZUGFeRD 2, XRechnung and Peppol are profiles of these. Each value is taken from its
-//! exact place, since the lines of an invoice have elements with the same names as its totals.
+//! Factur-X, ZUGFeRD 2, XRechnung and Peppol are profiles of the first three. Each value is taken
+//! from its exact place, since the lines of an invoice have elements with the same names as its
+//! totals.
+
+mod national;
 
 use std::collections::HashSet;
 
@@ -14,6 +17,7 @@ use allod_protocol::model::{
 use allod_text::{
     account::{self, Account},
     address::Address,
+    iban,
     lang::Lang,
 };
 use itertools::Itertools;
@@ -55,7 +59,12 @@ const LINE_CELLS: [&[&str]; 3] = [
     &["LineTotalAmount", "LineExtensionAmount"],
 ];
 /// The elements whose texts a person may search for.
-const SEARCHABLE_ELEMENTS: [&str; 7] = [
+const SEARCHABLE_ELEMENTS: [&str; 12] = [
+    "Denominazione",
+    "Descrizione",
+    "Causale",
+    "CorporateName",
+    "ItemDescription",
     "Name",
     "RegistrationName",
     "Description",
@@ -81,6 +90,16 @@ pub(in crate::import) fn is_ubl(text: &str) -> bool {
             .any(|mark| text.contains(mark))
 }
 
+/// Whether a text that begins like this is an Italian invoice.
+pub(in crate::import) fn is_fattura_pa(text: &str) -> bool {
+    text.starts_with('<') && text.contains("FatturaElettronicaHeader")
+}
+
+/// Whether a text that begins like this is a Spanish invoice.
+pub(in crate::import) fn is_facturae(text: &str) -> bool {
+    text.starts_with('<') && text.contains("Facturae") && text.contains("FileHeader")
+}
+
 /// Reads an invoice in XML, and returns its format and its values. An amount that is owed to the
 /// person is negative. Returns `None` unless the file is one whole invoice with a total.
 pub(super) fn read(bytes: &[u8]) -> Option<(Format, DocumentContent)> {
@@ -102,6 +121,10 @@ pub(super) fn read(bytes: &[u8]) -> Option<(Format, DocumentContent)> {
             (Format::Cii, read_cii(root))
         }
         "Invoice" | "CreditNote" => (Format::Ubl, read_ubl(root)),
+        "FatturaElettronica" | "FatturaElettronicaSemplificata" => {
+            (Format::FatturaPa, national::read_fattura_pa(root)?)
+        }
+        "Facturae" => (Format::Facturae, national::read_facturae(root)?),
         _ => return None,
     };
 
@@ -287,14 +310,27 @@ fn read_cii_account(means: Tree<'_>) -> Option<Account> {
     let number = account.child("ProprietaryID").own_text();
     let bank = means.child("PayeeSpecifiedCreditorFinancialInstitution");
     let mut codes = bank.children().map(|code| code.own_text()).chain([""]);
-    codes.find_map(|code| Account::from_parts(code, number))
+    let known = codes.find_map(|code| Account::from_parts(code, number));
+    known.or_else(|| Account::parse_or_keep(number))
 }
 
 /// The account that a UBL means of payment names, as an IBAN or in its country's form.
 fn read_ubl_account(means: Tree<'_>) -> Option<Account> {
     let account = means.child("PayeeFinancialAccount");
     let branch = account.child("FinancialInstitutionBranch").child("ID");
-    Account::from_parts(branch.own_text(), account.child("ID").own_text())
+    let number = account.child("ID").own_text();
+    Account::from_parts(branch.own_text(), number).or_else(|| Account::parse_or_keep(number))
+}
+
+/// The first of the `means` of payment that names an account. Its holder and its bank are those of
+/// the first account of the invoice.
+fn first_with_account<'d>(
+    means: &[Tree<'d>],
+    read_account: fn(Tree<'_>) -> Option<Account>,
+) -> Tree<'d> {
+    let mut means = means.iter().copied();
+    let first = means.find(|means| read_account(*means).is_some());
+    first.unwrap_or_default()
 }
 
 /// Extracts the values of a Cross Industry Invoice, or of one in ZUGFeRD 1, from its root element.
@@ -329,6 +365,7 @@ fn read_cii(root: Tree<'_>) -> DocumentContent {
     let due = |terms: &Tree<'_>| parse_date(terms.text_at("DueDateDateTime"));
     let earlier = settlement.child("InvoiceReferencedDocument");
     let agreement = child_ending_with(trade, "TradeAgreement");
+    let to_pay = first_with_account(&means, read_cii_account);
     let [issuer, person] = issuer_and_person(
         head.child("TypeCode"),
         agreement.child("SellerTradeParty"),
@@ -352,6 +389,9 @@ fn read_cii(root: Tree<'_>) -> DocumentContent {
         payable: payable.or_else(|| amount?.checked_add(prepaid?.negated())),
         currency: total_currency,
         iban: account::join(means.iter().copied().filter_map(read_cii_account)),
+        payee: non_empty_text(to_pay.find("PayeePartyCreditorFinancialAccount/AccountName"))
+            .or_else(|| non_empty_text(settlement.child("PayeeTradeParty").child("Name"))),
+        bic: iban::parse_bic(to_pay.text_at("PayeeSpecifiedCreditorFinancialInstitution/BICID")),
         payment_reference: non_empty_text(settlement.child("PaymentReference")),
         direct_debit: means
             .iter()
@@ -396,6 +436,8 @@ fn read_ubl(root: Tree<'_>) -> DocumentContent {
     let customer_number = non_empty_text(person.child("SupplierAssignedAccountID"))
         .or_else(|| non_empty_text(person.find("PartyIdentification/ID")));
     let means = root.find_all(&["PaymentMeans"]);
+    let to_pay = first_with_account(&means, read_ubl_account).child("PayeeFinancialAccount");
+    let bank_codes = to_pay.child("FinancialInstitutionBranch").leaves();
     let (total, total_currency) = read_total(sums, "TaxInclusiveAmount", currency);
     let (payable, payable_currency) = read_total(sums, "PayableAmount", currency);
     let (prepaid, _) = read_total(sums, "PrepaidAmount", currency);
@@ -432,6 +474,9 @@ fn read_ubl(root: Tree<'_>) -> DocumentContent {
         payable,
         currency: total_currency.or(payable_currency),
         iban: account::join(means.iter().copied().filter_map(read_ubl_account)),
+        payee: non_empty_text(to_pay.child("Name"))
+            .or_else(|| non_empty_text(root.child("PayeeParty").find("PartyName/Name"))),
+        bic: bank_codes.filter(|code| code.name == "ID").find_map(|code| iban::parse_bic(&code.text)),
         payment_reference: means
             .iter()
             .find_map(|means| non_empty_text(means.child("PaymentID"))),
@@ -597,6 +642,30 @@ mod tests {
                 assert_eq!(format!("{category} {author} {amount}"), expected, "{code}");
             }
         }
+    }
+
+    #[test]
+    fn the_holder_of_the_account_is_paid_and_any_account_is_kept() {
+        let read_with = |payee: &str, account: &str| {
+            let xml = format!(
+                "<Invoice>{payee}<PaymentMeans><PayeeFinancialAccount>{account}</PayeeFinancialAccount>\
+                 </PaymentMeans><LegalMonetaryTotal><PayableAmount>5</PayableAmount></LegalMonetaryTotal></Invoice>"
+            );
+            let invoice = read(xml.as_bytes()).unwrap().1.sanitised();
+            [invoice.payee, invoice.iban, invoice.bic].map(Option::unwrap_or_default)
+        };
+        let factor = "<PayeeParty><PartyName><Name>Orvia</Name></PartyName></PayeeParty>";
+        let at = |bank| format!("<FinancialInstitutionBranch><ID>{bank}</ID></FinancialInstitutionBranch>");
+
+        assert_eq!(
+            read_with(factor, &format!("<ID>CH9300762011623852957</ID>{}", at("POFICHBEXXX"))),
+            ["Orvia", "CH9300762011623852957", "POFICHBEXXX"]
+        );
+        assert_eq!(
+            read_with(factor, &format!("<ID>50501055</ID><Name>Lund</Name>{}", at("SE:BANKGIRO"))),
+            ["Lund", "Bankgiro 50501055", ""]
+        );
+        assert_eq!(read_with("", "<ID>1503.44.90211</ID>")[1], "15034490211");
     }
 
     #[test]

@@ -16,7 +16,7 @@ use memchr::memmem;
 use serde::{Deserialize, Serialize};
 use zip::ZipArchive;
 
-use super::{DOCUMENT_MAX_BYTES, DocumentContent, guess};
+use super::{DOCUMENT_MAX_BYTES, DocumentContent, guess, signed_content};
 pub use crate::import::limits::MAIL_MAX_BYTES;
 use crate::{import::budget::truncate_label, mime};
 
@@ -50,7 +50,7 @@ const INVOICE_MARKERS: [&str; 8] = [
     "CrossIndustry",
     "<Invoice",
     ":Invoice",
-    "FatturaElettronica ",
+    "FatturaElettronicaBody",
     "Facturae",
     "ebinterface",
 ];
@@ -129,6 +129,11 @@ fn run_in_child(parent: &Parent) -> io::Result<()> {
         .try_for_each(|file| parent.send(&file.bytes))
 }
 
+/// The name of the file inside a signature.
+fn without_p7m(name: &str) -> &str {
+    name.trim_end_matches(".p7m").trim_end_matches(".P7M")
+}
+
 /// Whether a mail is the one that was received, or is attached to it.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Nesting {
@@ -165,7 +170,17 @@ impl Unwrapped {
             reading.display_name = display_name.map(str::to_owned);
             reading.sanitised()
         };
-        let [plain, html] = mime::plain_and_html_text(&mail);
+
+        // The headers of a signed mail stand outside its signature, and all else inside.
+        let mut parts = mail.root().parts();
+        let signed = parts.find(|part| mime::media_type(*part).ends_with("pkcs7-mime"));
+        let content = signed
+            .filter(|_| mail.root().parts().count() == 1)
+            .and_then(|part| signed_content(&part.decoded()));
+        let inner = content.as_deref().and_then(mime::parse);
+        let body = inner.as_ref().unwrap_or(&mail);
+
+        let [plain, html] = mime::plain_and_html_text(body);
         let plain = guess_content(&plain);
         let html = guess_content(&html);
 
@@ -179,7 +194,7 @@ impl Unwrapped {
             reading,
             ..Self::default()
         };
-        unwrapped.open_mail(mail.root(), Nesting::Outermost, 0);
+        unwrapped.open_mail(body.root(), Nesting::Outermost, 0);
         unwrapped
     }
 
@@ -195,7 +210,7 @@ impl Unwrapped {
                 PartKind::Message(inner) if depth < DEPTH_MAX => {
                     self.open_mail(inner, Nesting::Enclosed, depth + 1);
                 }
-                _ if !media.ends_with("pkcs7-mime") => {
+                _ if !media.ends_with("pkcs7-mime") || signed_content(&part.decoded()).is_some() => {
                     let file = Attachment {
                         name,
                         is_enclosed,
@@ -221,7 +236,16 @@ impl Unwrapped {
                 || crate::import::mail_fields::recognises(bytes) && contains("ontent-Type:")
         };
 
-        if depth > DEPTH_MAX
+        if depth <= DEPTH_MAX
+            && let Some(content) = signed_content(bytes)
+        {
+            let inner = Attachment {
+                name: without_p7m(&file.name).to_owned(),
+                bytes: content,
+                ..file
+            };
+            self.open_file(inner, depth + 1);
+        } else if depth > DEPTH_MAX
             || UNOPENABLE_SIGNATURES
                 .iter()
                 .any(|start| bytes.starts_with(start))
@@ -348,6 +372,7 @@ mod tests {
     use data_encoding::BASE64_MIME;
 
     use super::*;
+    use crate::import::document::signed::tests::signed;
 
     const PDF: &[u8] = b"%PDF-1.4\n\xE2\xE3 pages\n%%EOF";
 
@@ -361,6 +386,20 @@ mod tests {
 
     fn attached(name: &str, bytes: &[u8]) -> Vec<u8> {
         mail("application/octet-stream", name, &BASE64_MIME.encode(bytes))
+    }
+
+    fn signed_mail(content: &[u8]) -> Vec<u8> {
+        let head = "From: a@shop.example\r\nSubject: Your bill\r\nContent-Transfer-Encoding: base64\r\n\
+            Content-Type: application/pkcs7-mime; smime-type=signed-data; name=smime.p7m";
+        format!("{head}\r\n\r\n{}", BASE64_MIME.encode(&signed(content))).into_bytes()
+    }
+
+    #[test]
+    fn a_bill_in_the_text_of_a_signed_mail_is_read() {
+        let mail = signed_mail(b"Content-Type: text/plain\r\n\r\nYour bill is 23.40 EUR.");
+        let unwrapped = Unwrapped::parse(&mail);
+        assert_eq!(unwrapped.reading.amount.unwrap().to_string(), "23.4");
+        assert!(!unwrapped.has_closed_part);
     }
 
     fn zipped(name: &str, bytes: &[u8]) -> Vec<u8> {
@@ -403,6 +442,8 @@ mod tests {
                 ),
                 false,
             ),
+            (attached("bill.pdf.p7m", &signed(PDF)), false),
+            (signed_mail(&attached("bill.pdf", PDF)), false),
             (attached("passed-on.eml", &attached("bill.pdf", PDF)), true),
             (
                 mail(

@@ -1,8 +1,10 @@
-//! Finds the invoice that a PDF carries, and the text of its pages.
+//! Finds the invoice that a PDF carries, the text of its pages, and its codes for a transfer.
 //!
 //! The libraries panic, overflow the stack or never end on some files, so the node runs this only
 //! in the sandbox.
 
+#[cfg(not(target_arch = "wasm32"))]
+mod codes;
 mod flatten;
 
 use std::{
@@ -14,12 +16,18 @@ use pdf_extract::{Dictionary, Document, Object, output_doc_page};
 
 use super::{
     DocumentContent, guess, invoice,
+    payment_part::PaymentPart,
+    read_prose,
     rows::{self, PdfPage},
 };
 use crate::import::limits::{DOCUMENT_TEXT_MAX_BYTES, PAGES_MAX};
 
+/// How many pages are drawn in search of a code. A payment part is on the first or the last.
+#[cfg(not(target_arch = "wasm32"))]
+const DRAWN_PAGES_MAX: usize = 2;
+
 /// Reads a PDF, and calls `on_progress` with its content so far: for the embedded invoice if there
-/// is one, after the first page, and after the last. Without an embedded invoice the values are
+/// is one, after the first page, after the last, and for a code. Without an embedded invoice the values are
 /// guessed from the text. There is no call if the file is unreadable or needs a password.
 pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(DocumentContent)) {
     // A file that opens without a password is decrypted while it is loaded.
@@ -34,22 +42,25 @@ pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(DocumentContent)) {
     if let Some(invoice) = &embedded {
         on_progress(invoice.clone());
     }
-    let mut report = |rows: &[rows::Row]| match embedded.clone() {
+    let mut report = |rows: &[rows::Row], parts: &[PaymentPart]| match embedded.clone() {
         Some(invoice) if rows.is_empty() => on_progress(invoice),
         Some(invoice) => on_progress(guess::complete_invoice(invoice, rows)),
-        None => on_progress(guess::guess_content(rows)),
+        None => on_progress(read_prose(rows, parts)),
     };
     let mut rows = Vec::new();
+    let mut pages_with_drawings = Vec::new();
 
     for (number, id) in document.get_pages().into_iter().take(PAGES_MAX) {
         if number == 2 {
-            report(&rows);
+            report(&rows, &PaymentPart::find_printed(&rows));
         }
 
         let mut page = PdfPage::default();
         // After a panic, the letters that were extracted before it are still used.
         let _ = catch_unwind(AssertUnwindSafe(|| {
-            flatten::flatten(&mut document, id)?;
+            if flatten::flatten(&mut document, id)? {
+                pages_with_drawings.push(number);
+            }
             output_doc_page(&document, &mut page, number).ok()
         }));
         rows.extend(page.into_rows());
@@ -58,7 +69,20 @@ pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(DocumentContent)) {
             break;
         }
     }
-    report(&rows);
+    let printed = PaymentPart::find_printed(&rows);
+    report(&rows, &printed);
+
+    // Drawing a page takes far longer than reading its text.
+    #[cfg(not(target_arch = "wasm32"))]
+    if embedded.is_none() && printed.is_empty() && !pages_with_drawings.is_empty() {
+        if pages_with_drawings.len() > DRAWN_PAGES_MAX {
+            pages_with_drawings.drain(DRAWN_PAGES_MAX - 1..pages_with_drawings.len() - 1);
+        }
+        let coded = catch_unwind(|| codes::read(bytes, &pages_with_drawings)).unwrap_or_default();
+        if !coded.is_empty() {
+            report(&rows, &coded);
+        }
+    }
 }
 
 /// The first invoice in XML among the PDF's attachments, whatever its name. If another one has a

@@ -18,7 +18,7 @@ const AFFIRMING: &str = "will ll scheduled enrolled enabled active method collec
     payable paid pays date zahlungsart zahlart zahlungsweise zahlweise erfolgt wird werden mode";
 const OFFERING: &str = "why way ways easy easier easiest switch sign enroll enrol save can could \
     prefer option* consider konnen mochten nutzen erteilen empfehlen pouvez optez choisissez";
-const CONDITIONS: &str = "if unless should sofern falls wenn soweit sollte* si indien";
+const CONDITIONS: &str = "if unless until once should sofern falls wenn soweit sollte* si indien";
 /// A condition with one of these holds while the reader does nothing.
 const DOING_NOTHING: &str = "cancel happy nothing renew continue hear kundig* resili*";
 const PENALTIES: &str = "late interest penalt* surcharge verzug* mahngebuhr* saumnis* penalit*";
@@ -97,6 +97,12 @@ pub(super) fn carries_balance_forward(text: &str) -> bool {
     read(text) != Collection::ByHand
         && has_role(text, Role::Mandate)
         && split_passages(text).iter().any(carries)
+}
+
+/// Whether a text states that its bill is paid, unlike "ours until paid in full".
+pub(super) fn says_paid(text: &str) -> bool {
+    let states = |passage: &String| affirms(passage, Role::Paid) && !is_hypothetical(passage);
+    split_passages(text).iter().any(states)
 }
 
 /// The amount in the first sentence that asks for one, as in "please pay £80".

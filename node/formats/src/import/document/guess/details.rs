@@ -39,23 +39,23 @@ const YEARLY_BILL: &str = "regularisation jahresabrechnung jahresrechnung jaaraf
 
 impl LabelledRows<'_> {
     /// The details of a document that `author` issued.
-    pub(super) fn details(&self, author: Option<&str>, is_month_first: bool) -> Details {
+    pub(super) fn details(&self, author: Option<&str>) -> Details {
         let text = rows::to_text(self.rows);
         Details {
             customer_number: self.customer_number(),
             author_address: self.author_address(author),
             author_email: find_author_email(&text, author.unwrap_or_default()),
-            yearly_kwh: find_yearly_kwh(&text, is_month_first),
-            renews_on: self.renewal_day(&text, is_month_first),
+            yearly_kwh: find_yearly_kwh(&text, self.is_month_first),
+            renews_on: self.renewal_day(&text),
         }
     }
 
     /// The labelled day of renewal, or else the first day of the year that a premium covers.
-    fn renewal_day(&self, text: &str, is_month_first: bool) -> Option<Date> {
-        let labelled = self.labelled_dates(Role::Renewal, is_month_first).next();
+    fn renewal_day(&self, text: &str) -> Option<Date> {
+        let labelled = self.labelled_dates(Role::Renewal).next();
         labelled.or_else(|| {
             self.labels_with_role(Role::Premium).next()?;
-            find_start_of_year(text, is_month_first)
+            find_start_of_year(text, self.is_month_first)
         })
     }
 

@@ -25,7 +25,7 @@ static ROLES: LazyLock<HashMap<String, Role>> = LazyLock::new(|| {
 /// The lists of `words.toml`, which explains them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub(super) enum Role {
+pub enum Role {
     Bill,
     Statement,
     CreditNote,
@@ -48,13 +48,11 @@ pub(super) enum Role {
     Gross,
     Total,
     Payable,
-    Credited,
     Premium,
     Former,
     Left,
     Refund,
     Discount,
-    Tax,
     OtherSum,
     CreditCard,
     Collected,
@@ -85,8 +83,8 @@ pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
         }
 
         let (first_word, first_range) = &words[first];
-        if longest.is_none() {
-            longest = role_of_compound(first_word).map(|role| (role, first));
+        if longest.is_none() && is_compound_bill(first_word) {
+            longest = Some((Role::Bill, first));
         }
         if let Some((role, last)) = longest {
             let (_, last_range) = &words[last];
@@ -96,27 +94,6 @@ pub(super) fn find(text: &str) -> Vec<(Role, Range<usize>)> {
         first += 1;
     }
     found
-}
-
-/// The role of a German compound in lower case, of which there are too many to list.
-fn role_of_compound(word: &str) -> Option<Role> {
-    const CREDITS: [&str; 6] = [
-        "gutschrift",
-        "erstattung",
-        "ruckzahlung",
-        "storno",
-        "korrektur",
-        "guthaben",
-    ];
-
-    let is_sum = word.ends_with("betrag") || word.ends_with("summe");
-    if is_sum && CREDITS.iter().any(|credit| word.contains(credit)) {
-        Some(Role::Credited)
-    } else if is_compound_bill(word) {
-        Some(Role::Bill)
-    } else {
-        None
-    }
 }
 
 /// Whether a lowercase word is a German compound for a bill, such as "Stromrechnung". After a
@@ -156,7 +133,7 @@ pub(super) fn split_words(text: &str) -> Vec<(String, Range<usize>)> {
     words
 }
 
-pub(super) fn split_sentences(paragraph: &str) -> Vec<String> {
+pub fn split_sentences(paragraph: &str) -> Vec<String> {
     let mut sentences = Vec::new();
     let mut start = 0;
     for (mark, _) in paragraph.match_indices(['.', '!', '?']) {
@@ -197,7 +174,7 @@ pub(super) fn split_passages(text: &str) -> Vec<String> {
 }
 
 /// Whether a text has one of the words in `list`, regardless of case and accents.
-pub(super) fn has_any_word(text: &str, list: &str) -> bool {
+pub fn has_any_word(text: &str, list: &str) -> bool {
     split_words(text)
         .iter()
         .any(|(word, _)| is_listed(word, list))
@@ -223,7 +200,7 @@ pub(super) fn has_phrase(text: &str, phrases: &[&str]) -> bool {
     phrases.iter().any(|phrase| padded.contains(*phrase))
 }
 
-pub(super) fn has_role(text: &str, role: Role) -> bool {
+pub fn has_role(text: &str, role: Role) -> bool {
     find(text).iter().any(|(found, _)| *found == role)
 }
 

@@ -16,7 +16,7 @@ use super::{
     terms, transfer,
     values::{self, Money},
 };
-use crate::import::document::{Category, DocumentContent, rows};
+use crate::import::document::{Category, DocumentContent, rows, with_checked_amount};
 
 // The words are in lower case without accents. One that ends with `*` is the beginning of a word.
 const ADVERTISING: &str = "beat buy shop profit* save saving* cut reduce lower win off discount* \
@@ -60,12 +60,6 @@ fn may_announce_payment(subject: &str) -> bool {
         && !has_any_word(subject, ADVERTISING)
         && !has_any_word(subject, PAID)
         && !has_any_word(subject, CONFIRMATIONS)
-}
-
-/// The one payment that a mail calls due, if it also gives the larger balance of a loan.
-fn find_repayment(sheet: &LabelledRows<'_>, text: &str) -> Option<Money> {
-    let balance = sheet.largest_amount(&[Role::Left])?.amount.millionths();
-    collection::find_demand(text).filter(|due| due.amount.millionths() < balance)
 }
 
 /// The amount that a mail says is due, or will be taken.
@@ -158,96 +152,84 @@ pub(in crate::import::document) fn guess_content(
     sent: Option<Date>,
 ) -> DocumentContent {
     let text = format!("{}\n\n{}", without_links(subject), without_links(text));
-    let demanded = find_demanded_amount(&text);
-    if let Some(notice) = find_price_notice(subject, &text) {
-        let names_both_prices = notice.former_amount.is_some() && has_any_word(&text, PRICES);
+    let rows = rows::from_text(&text);
+    let read = |sheet: &LabelledRows<'_>| read_in_one_order(sheet, subject, &text, sent);
+    LabelledRows::read_in_both_orders(&rows, read).unwrap_or_default()
+}
+
+fn read_in_one_order(
+    sheet: &LabelledRows<'_>,
+    subject: &str,
+    text: &str,
+    sent: Option<Date>,
+) -> Option<DocumentContent> {
+    let demanded = find_demanded_amount(text);
+    if let Some(notice) = find_price_notice(subject, text) {
+        let names_both_prices = notice.former_amount.is_some() && has_any_word(text, PRICES);
         if demanded.is_none() && (is_about_a_price(subject) || names_both_prices) {
-            return DocumentContent { text, ..notice };
+            let text = text.to_owned();
+            return Some(DocumentContent { text, ..notice });
         }
     }
 
-    let rows = rows::from_text(&text);
-    let sheet = LabelledRows::new(&rows);
     if let Some(subtype) = other_subtype_of_subject(subject) {
-        let total = find_billed_amount(&text).or_else(|| sheet.total());
-        let other = sheet.to_other(subtype, total, text.clone());
-        if other.amount.is_none() {
-            return DocumentContent::default();
-        }
-        return DocumentContent {
-            date: None,
-            ..other
-        };
+        let total = find_billed_amount(text).or_else(|| sheet.total());
+        let mut other = sheet.to_other(subtype, total, text.to_owned());
+        other.date = None;
+        return other.amount.is_some().then_some(other);
     }
-    if sheet.denies_being_bill() && category_of_subject(subject).is_none() {
-        return DocumentContent::default();
+    let named = category_of_subject(subject);
+    if sheet.denies_being_bill() && named.is_none() {
+        return None;
     }
 
     let bill_sentence = if has_any_word(subject, ADVERTISING) {
         None
     } else {
-        sentences(&text).find(|sentence| names_readers_bill(sentence))
+        sentences(text).find(|sentence| names_readers_bill(sentence))
     };
-    let mut repayment = None;
     let mut announced = None;
     if may_announce_payment(subject) {
-        repayment = find_repayment(&sheet, &text);
-        announced = repayment.or_else(|| find_announced_payment(&sheet, &text));
+        announced = find_announced_payment(sheet, text);
     }
-    let category = match category_of_subject(subject) {
-        Some(category) => category,
-        None if bill_sentence.is_some() || announced.is_some() || demanded.is_some() => {
-            Category::Bill
-        }
-        None => return DocumentContent::default(),
-    };
+    let asks = bill_sentence.is_some() || announced.is_some() || demanded.is_some();
+    let category = named.or(asks.then_some(Category::Bill))?;
 
     let is_paid = is_receipt(subject) && demanded.is_none();
     let total = bill_sentence
         .as_deref()
         .and_then(find_billed_amount)
         .or(announced)
-        .or_else(|| find_billed_amount(&text))
+        .or_else(|| find_billed_amount(text))
         .or_else(|| sheet.total())
         .or(demanded)
-        .or_else(|| collection::find_demand(&text));
+        .or_else(|| collection::find_demand(text));
     let Some(total) = total else {
         if category == Category::CreditNote
-            && let Some(credit) = sheet.as_credit_without_amount(&text)
+            && let Some(credit) = sheet.as_credit_without_amount(text)
         {
-            return credit;
+            return Some(credit);
         }
-        return DocumentContent {
+        return Some(DocumentContent {
             subtype: (!is_paid).then_some(Subtype::Unread),
-            text,
+            text: text.to_owned(),
             ..DocumentContent::default()
-        };
+        });
     };
 
-    let mut reading = sheet.to_content(category, total, text.clone());
-    let is_month_first = reading.currency.as_deref() == Some("USD");
-
     // Any other day in a mail is more often that of the payment, and the mail has its own.
-    reading.date = sheet.labelled_dates(Role::Issued, is_month_first).next();
-    reading.due = sheet.labelled_due_dates(is_month_first).next().or_else(|| {
-        let context = sentences(&text).find_map(|sentence| direct_debit_context(&sentence))?;
-        values::find_dates_from(&context, sent, terms::PERIOD_MAX_DAYS)
-            .first()?
-            .resolve(is_month_first)
-    });
+    let mut reading = sheet.to_content(category, total, text.to_owned());
+    reading.date = sheet.labelled_dates(Role::Issued).next();
+    let issued = reading.date.or(sent);
+    reading.due = sheet.labelled_due_dates().next();
     if is_paid {
         reading.payable = Some(Decimal::new(0, 0));
-    } else if repayment.is_some_and(|due| due.amount == total.amount) {
-        reading.payable = None;
     }
-    if reading.lacks_due_day()
-        && let Some(issued) = reading.date.or(sent)
-    {
-        reading.due = terms::due_by_text(&text, issued, is_month_first);
+    if reading.lacks_due_day() {
+        reading.due = issued.and_then(|day| terms::due_by_text(text, day, sheet.is_month_first));
     }
-    let issued = reading.date.or(sent);
-    sheet.complete_terms(&mut reading, issued, is_month_first);
-    reading.details = sheet.details(None, is_month_first);
+    sheet.complete_terms(&mut reading, issued);
+    reading.details = sheet.details(None);
 
     let is_overdue = has_role(subject, Role::Reminder)
         || bill_sentence.is_some_and(|sentence| has_any_word(&sentence, OVERDUE));
@@ -255,7 +237,7 @@ pub(in crate::import::document) fn guess_content(
         reading.subtype = Some(Subtype::Reminder);
     }
     reading.subtype.get_or_insert(Subtype::Announcement);
-    reading
+    Some(with_checked_amount(reading))
 }
 
 /// The first amount of a mail that demands a transfer to an account which it names. Such a mail is
@@ -290,25 +272,8 @@ fn is_receipt(subject: &str) -> bool {
     has_any_word(subject, PAID) && (!names_bill || names_payment)
 }
 
-/// For a sentence that announces a direct debit, returns the text in which to look for its date:
-/// the part after the verb, and then the part before it. Returns `None` for any other sentence.
-fn direct_debit_context(sentence: &str) -> Option<String> {
-    if !collection::announces_debit(sentence) {
-        return None;
-    }
-    let mut labels = labels::find(sentence).into_iter();
-    let Some((_, verb)) = labels.find(|(role, _)| *role == Role::Collected) else {
-        return Some(sentence.to_owned());
-    };
-
-    // The day may stand before the verb, but one before the amount is that of the bill.
-    let before = sentence[..verb.start].rsplit(['€', '£', '$']).next()?;
-    let after = &sentence[verb.end..];
-    Some(format!("{after} {before}"))
-}
-
 /// The first amount that closely follows a word for a bill, as in "your bill of €19.99".
-pub(super) fn find_billed_amount(text: &str) -> Option<Money> {
+fn find_billed_amount(text: &str) -> Option<Money> {
     sentences(text)
         .filter(|sentence| !has_any_word(sentence, ADVERTISING))
         .find_map(|sentence| amount_after_bill_word(&sentence))
@@ -655,15 +620,16 @@ mod tests {
     }
 
     #[test]
-    fn the_balance_of_a_loan_is_not_due_with_its_next_payment() {
+    fn the_balance_of_a_loan_is_not_confirmed_as_due_with_its_next_payment() {
         let content = guess_content(
             "Your payment is coming up",
             "Your $61.25 payment for the sofa is due on Apr 7, 2027. AutoPay is on.\n\n\
              Remaining balance\t$490.00",
             Date::parse("2027-04-04"),
         );
-        assert_eq!(content.amount, Decimal::parse("61.25"));
-        assert_eq!(content.payable, None);
+        let mut amounts = content.amount_lines.iter().map(|(amount, _)| *amount);
+        assert!(amounts.contains(&Decimal::parse("61.25").unwrap()));
+        assert!(!content.is_amount_confirmed);
     }
 
     #[test]

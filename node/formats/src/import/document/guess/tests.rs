@@ -77,6 +77,11 @@ fn the_order_of_day_and_month_comes_from_another_day_or_from_the_currency() {
     assert_eq!(date("Total $5.00\nAll prices in AUD"), "2026-04-03");
     assert_eq!(date("Total €5.00\nSent 03/20/2026"), "2026-03-04");
     assert_eq!(date("Total €5.00\nCall 01.02.30.44.55"), "2026-04-03");
+
+    let other = |more: &str| guess(&format!("Invoice\nDate 03/04/2026\n{more}")).other_days;
+    assert_eq!(shown(other("Total $5.00").unwrap().date), "2026-04-03");
+    assert_eq!(other("Total €5.00"), None);
+    assert_eq!(other("Total $5.00\nSent 03/20/2026"), None);
 }
 
 #[test]
@@ -142,6 +147,7 @@ fn only_a_statement_makes_a_bill_paid_or_collected() {
         moved.iban.as_deref(),
         Some("DE02120300000000202051, DE89370400440532013000")
     );
+    assert_eq!(with("The goods are ours until paid in full.").payable, None);
     let paid = with("Amount due\t0.00");
     assert_eq!([shown(paid.amount), shown(paid.payable)], ["9.9", "0"]);
 }
@@ -376,15 +382,17 @@ fn a_total_is_found_beside_a_date_in_a_sentence_and_on_a_tax_bill() {
 }
 
 #[test]
-fn a_credit_notes_own_word_for_its_total_is_read() {
+fn a_credit_notes_total_is_read_without_a_label_or_is_not_confirmed() {
     for text in [
         "Gutschrift\nNachlass\t50,00 €\nGutschriftsbetrag\t59,50 €",
-        "Teilgutschrift\nRechnungsbetrag\t700,00 €\nErstattungsbetrag\t59,50 €",
         "Gutschrift\nGutschriftbetrag netto\t50,00 €\nGesamtbetrag\t59,50 €",
         "Credit note\nAmount credited\t£59.50",
     ] {
         assert_eq!(shown(guess(text).amount), "-59.5", "{text}");
     }
+
+    let in_part = guess("Teilgutschrift\nRechnungsbetrag\t700,00 €\nErstattungsbetrag\t59,50 €");
+    assert!(!in_part.is_amount_confirmed);
 
     let bill = guess("Invoice\nTotal\t£90.00\nCredit amount\t£5.00");
     assert_eq!(shown(bill.amount), "90");

@@ -15,8 +15,8 @@ const NUMBER_SEPARATORS: [char; 5] = ['.', ',', '\'', '’', ' '];
 
 /// An amount, and the currency or sign beside it.
 #[derive(Clone, Copy)]
-pub(super) struct Money {
-    pub(super) amount: Decimal,
+pub struct Money {
+    pub amount: Decimal,
     pub(super) currency: Option<&'static str>,
 }
 
@@ -41,7 +41,7 @@ impl WrittenDate {
 
 /// Finds the amounts in a text that has dates too. Those are removed first, so that the year in "4
 /// Nov 2025 CAD 7.50" is not taken for one.
-pub(super) fn find_amounts_among_dates(text: &str) -> Vec<Money> {
+pub fn find_amounts_among_dates(text: &str) -> Vec<Money> {
     let mut without_dates = text.to_owned();
     for day in find_dates(text).into_iter().rev() {
         without_dates.replace_range(day.range, ";");
@@ -217,10 +217,11 @@ pub(super) fn find_dates(text: &str) -> Vec<WrittenDate> {
 
         let (day_first, month_first) = match (parse_day_or_month(first), parse_day_or_month(second))
         {
-            (Some(left), Some(right)) if is_marked && is_alone => (
-                plausible_date(third, right, left),
-                plausible_date(third, left, right),
-            ),
+            (Some(left), Some(right)) if is_marked && is_alone => {
+                let day_first = plausible_date(third, right, left);
+                let is_european = mark == "." && day_first.is_some();
+                (day_first, if is_european { None } else { plausible_date(third, left, right) })
+            }
             (None, Some(month))
                 if is_marked && is_alone && first.len() == 4 && named_month(first).is_none() =>
             {

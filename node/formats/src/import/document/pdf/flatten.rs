@@ -18,9 +18,13 @@ const TEXT_OPERATORS: [&str; 16] = [
     "BT", "ET", "q", "Q", "cm", "Tc", "Tw", "Tz", "TL", "Ts", "Tm", "Td", "TD", "T*", "Tj", "TJ",
 ];
 
+/// The smallest QR code takes more rectangles and lines than this.
+const CODE_STROKES_MIN: usize = 80;
+
 /// Replaces a page's content by one stream that only draws its text, including that of its forms,
-/// and its resources by the fonts for that. Returns `None` if the page can't be read.
-pub(super) fn flatten(document: &mut Document, page: ObjectId) -> Option<()> {
+/// and its resources by the fonts for that. Returns whether what it left out may be a QR code, or
+/// `None` if the page can't be read.
+pub(super) fn flatten(document: &mut Document, page: ObjectId) -> Option<bool> {
     let parents = iter::successors(document.get_dictionary(page).ok(), |node| {
         child_dictionary(document, node, b"Parent")
     });
@@ -33,9 +37,13 @@ pub(super) fn flatten(document: &mut Document, page: ObjectId) -> Option<()> {
         operations: Vec::new(),
         fonts: Dictionary::new(),
         font_names: HashMap::new(),
+        strokes: 0,
+        has_square_picture: false,
     };
     flat.append_content(&document.get_page_content(page).ok()?, resources, 0);
 
+    let has_text = flat.operations.iter().any(|it| ["Tj", "TJ"].contains(&&*it.operator));
+    let may_have_code = flat.has_square_picture || flat.strokes >= CODE_STROKES_MIN || !has_text;
     let Flattener {
         operations, fonts, ..
     } = flat;
@@ -52,7 +60,7 @@ pub(super) fn flatten(document: &mut Document, page: ObjectId) -> Option<()> {
     );
     page.set("MediaBox", vec![Object::Integer(0); 4]);
     page.remove(b"ArtBox");
-    Some(())
+    Some(may_have_code)
 }
 
 struct Flattener<'d> {
@@ -61,6 +69,9 @@ struct Flattener<'d> {
     /// The fonts of the page and of its forms, under new names.
     fonts: Dictionary,
     font_names: HashMap<*const Dictionary, String>,
+    /// How many rectangles and lines were left out.
+    strokes: usize,
+    has_square_picture: bool,
 }
 
 impl<'d> Flattener<'d> {
@@ -86,6 +97,9 @@ impl<'d> Flattener<'d> {
                     self.push("T*", Vec::new());
                     self.push("Tj", vec![text.clone()]);
                 }
+                ("re" | "l", _) => self.strokes += 1,
+                // A picture within the stream is seldom anything but a code.
+                ("BI", _) => self.has_square_picture = true,
                 (other, _) if TEXT_OPERATORS.contains(&other) => self.push(other, operands),
                 _ => {}
             }
@@ -120,6 +134,7 @@ impl<'d> Flattener<'d> {
             .ok()?;
         let form = form.as_stream().ok()?;
         if form.dict.get(b"Subtype").and_then(Object::as_name).ok()? != b"Form" {
+            self.has_square_picture |= form.dict.get(b"Width").ok() == form.dict.get(b"Height").ok();
             return None;
         }
         let content = form.get_plain_content().ok()?;
