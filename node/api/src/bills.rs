@@ -62,7 +62,7 @@ operations! {
     GET "/v1/documents/{id}" ShowDocument[id] -> DocumentJson;
 
     /// Corrects what was read. The corrected values are no longer guesses, and no later mail
-    /// changes them.
+    /// changes them. An answer to its `reading` holds for its sender's other bills too.
     POST "/v1/documents/{id}/correct" CorrectDocument[id] {
         /// New values of `amount`, `payable`, `currency`, `date`, `due`, `company`, `author`,
         /// `reference`, `iban`, `category` and `direct_debit`. An empty one is removed.
@@ -73,8 +73,8 @@ operations! {
 
     /// Marks a bill as paid, or as not paid. Of a bill in instalments, it marks those that are due.
     POST "/v1/documents/{id}/paid" PayDocument[id] {
-        /// The `transaction` record that paid it. If it is the offered one and less than what is
-        /// left, the rest stays to pay.
+        /// The `transaction` record that paid it. If that is less than what is left, the rest stays
+        /// to pay.
         payment: Option<String>,
         /// It is not paid. `payment`, or else the payments that were shown, are not its own.
         undo: bool,
@@ -197,9 +197,11 @@ json_structs! {
         awaits_statement?: bool,
         /// The day on which the statements end, if it is due. It may have been paid since.
         as_of?: Option<String>,
-        /// It is not settled, but waits for the person's answer about its sender, its bank account
-        /// or another document: `maybe_part_of` or `maybe_parts`.
+        /// It is not settled, but waits for the person's answer about its sender, its bank account,
+        /// its `reading`, or another document: `maybe_part_of` or `maybe_parts`.
         in_doubt: bool,
+        /// The question about values that were read from prose, and that nothing confirms.
+        reading?: Option<ReadingJson>,
         /// With tax, and negative for a credit.
         amount?: Option<String>,
         /// What the bill itself says is left to pay.
@@ -236,7 +238,7 @@ json_structs! {
         /// The members that are guesses.
         guessed: Vec<String>,
         state: BillState,
-        /// The `transaction` record that last paid it, or that may have.
+        /// The `transaction` record that last paid it, or that may have, or may have paid it twice.
         paid_by?: Option<String>,
         payment?: Option<SettlingPaymentJson>,
         /// `payment` is only suggested, because it is from a statement that Allod collected.
@@ -394,7 +396,35 @@ impl DocumentJson {
     }
 }
 
+json_enums! {
+    /// A value of a bill that only its prose suggests.
+    pub enum OpenValue {
+        Amount,
+        Currency,
+        /// Whether it writes the day or the month first.
+        DayOrder,
+        /// Whether it is paid automatically.
+        DirectDebit,
+    }
+}
+
 json_structs! {
+    /// What Allod asks about one document. Correcting it with `rest_is_right` answers that.
+    #[derive(Clone)]
+    pub struct ReadingJson {
+        /// The bill itself, or a credit note or a reminder that changes it.
+        document: String,
+        open: Vec<OpenValue>,
+        /// `amount` or `payable`: the field that says what the document asks for.
+        field: String,
+        /// The value of that field.
+        amount?: Option<String>,
+        /// The line in which Allod read it.
+        line?: Option<String>,
+        /// Whether its days are read with the month first, if that is open.
+        month_first?: Option<bool>,
+    }
+
     /// One of the documents about a debt.
     #[derive(Clone)]
     pub struct DocumentSummaryJson {

@@ -87,7 +87,10 @@ impl Format {
     /// Whether such a file becomes one `document`, whose original is kept.
     #[must_use]
     pub const fn is_document(self) -> bool {
-        matches!(self, Self::Pdf | Self::Cii | Self::Ubl | Self::FatturaPa | Self::Facturae)
+        matches!(
+            self,
+            Self::Pdf | Self::Cii | Self::Ubl | Self::FatturaPa | Self::Facturae
+        )
     }
 
     /// Returns the format with this name.

@@ -19,7 +19,7 @@ operations! {
     ///
     /// Its bills and its mail then belong to that company. A connected sender also gets that
     /// company's requests. The account of its first bill is confirmed, unless the company had
-    /// another.
+    /// another. So is how its bills are paid, and its `currency` and `month_first`.
     POST "/v1/bill-senders/{id}/answer" AnswerSender[id] {
         /// It is this company instead. A name that the register lacks makes a new one.
         company: Option<String>,
@@ -28,6 +28,12 @@ operations! {
         /// With `scam`: only this bill is one, as when a real sender's mail account was broken
         /// into.
         document: Option<String>,
+        /// Its bills are paid automatically, or are not, unlike the question says.
+        direct_debit: Option<bool>,
+        /// The currency of those of its bills that prove none.
+        currency: Option<String>,
+        /// It writes the month before the day, or does not.
+        month_first: Option<bool>,
         /// The `version` that the person saw. The answer is refused if the question has changed.
         version: Option<String>,
     } -> SenderJson;
@@ -119,6 +125,15 @@ json_structs! {
         iban?: Option<String>,
         /// That bill is paid by direct debit, so it may name the person's own account.
         direct_debit: bool,
+        /// It is confirmed, and is asked about only for how its bills are paid, `currency` or
+        /// `month_first`.
+        asks_terms?: bool,
+        /// The currency in which its bills are read, if they prove none.
+        currency?: Option<String>,
+        /// Whether its days are read with the month first, if its bills prove no order.
+        month_first?: Option<bool>,
+        /// Its bills are prose, so that `direct_debit` is a guess.
+        direct_debit_guessed?: bool,
         /// They differ from those that the company had.
         account_changed: bool,
         /// All its unpaid bills demand a transfer, although the company collects its money.
@@ -145,6 +160,11 @@ json_structs! {
 }
 
 impl SenderJson {
+    /// Whether a question about it waits for the person.
+    pub fn is_open(&self) -> bool {
+        self.standing == Standing::Unanswered || self.asks_terms
+    }
+
     /// Whether the sender itself is a possible scam, and not only some of its bills.
     pub const fn is_suspect_itself(&self) -> bool {
         self.usual_sender.is_some()

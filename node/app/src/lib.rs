@@ -16,6 +16,7 @@ pub mod server;
 pub mod addresses;
 mod ask_answers;
 pub mod asks;
+pub mod bills;
 pub mod books;
 mod breaches;
 #[cfg(not(target_arch = "wasm32"))]

@@ -212,7 +212,18 @@ async fn list(session: &Session, args: &ListArgs) -> CliResult {
         ("documents-warning-next", suspect_id.is_some()),
         ("documents-waiting-next", has_waiting),
     ];
-    print_notes(&notes, &facts!(id = suspect_id.unwrap_or_default()))
+    print_notes(&notes, &facts!(id = suspect_id.unwrap_or_default()))?;
+    print_reading_note(&bills)
+}
+
+/// Points to the first of these bills that has a question about what was read.
+fn print_reading_note(bills: &[DocumentJson]) -> CliResult {
+    let asked = bills.iter().find(|bill| bill.reading.is_some());
+    let id = asked.map_or("", |bill| short_id(&bill.document));
+    print_notes(
+        &[("documents-reading-list-next", asked.is_some())],
+        &facts!(id),
+    )
 }
 
 async fn show(session: &Session, document: &str) -> CliResult {
@@ -271,9 +282,18 @@ fn print_warnings(bill: &DocumentJson) -> CliResult {
     if bill.reminded.is_some() {
         ids.push("documents-reminded");
     }
-    if !ids.is_empty() {
-        let lines = ids.iter().map(|id| bill.text(id)).join("\n");
+    let readings = bill.reading_messages().into_iter().map(translate);
+    let lines = ids
+        .iter()
+        .map(|id| bill.text(id))
+        .chain(readings)
+        .join("\n");
+    if !lines.is_empty() {
         print(&format!("\n{lines}"))?;
+    }
+    if let Some(reading) = &bill.reading {
+        let facts = facts!(id = short_id(&reading.document), field = &reading.field);
+        print_notes(&[("documents-reading-next", true)], &facts)?;
     }
 
     let duplicate_id = bill
@@ -325,7 +345,11 @@ pub fn summary_row(bill: &DocumentJson) -> Row {
     let has_balance = bill.state == BillState::Credit || worded.has_other_rest();
 
     let mut warnings = vec![worded.short_warnings()];
-    warnings.extend(worded.join_note_id().map(|id| worded.text(id)));
+    let notes = [worded.reading_note_id(), worded.join_note_id()];
+    warnings.extend(notes.into_iter().flatten().map(|id| worded.text(id)));
+    if worded.may_be_paid_twice() {
+        warnings.push(translate("documents-may-be-paid-twice"));
+    }
     warnings.retain(|warning| !warning.is_empty());
 
     row! {
@@ -491,7 +515,9 @@ async fn confirm(session: &Session, document: &str, undo: bool, consent: Consent
     let consent = consent.waived_if(undo);
     let bill = session.call(ShowDocument::new(id_of(document))).await?;
     if consent.will_prompt() {
-        if let (Standing::Unanswered, Some(id)) = (bill.standing, &bill.sender_id) {
+        if let Some(id) = &bill.sender_id
+            && (bill.standing == Standing::Unanswered || bill.reading.is_some())
+        {
             senders::print_question(&session.call(ShowSender::new(id)).await?);
         }
         let bill = Worded::new(&bill, locale());

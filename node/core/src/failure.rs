@@ -434,6 +434,10 @@ allod_protocol::refusals! {
     MirrorNotEmptied { fault: Text, sqlstate: Text } = "node-mirror-not-emptied", Conflict;
 
     DocumentsNotJoined { } = "node-documents-not-joined", Invalid;
+    /// The person has named all of a payment for other bills.
+    PaymentUsedUp { } = "node-payment-used-up", Conflict;
+    NotACurrency { text: Text } = "node-not-a-currency", Invalid;
+    NotAnAccount { text: Text } = "node-not-an-account", Invalid;
     InvoiceOfOther { number: Text } = "node-invoice-of-other", Conflict;
     InvoiceExists { number: Text } = "node-invoice-exists", Conflict;
 

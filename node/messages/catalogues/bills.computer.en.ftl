@@ -2,7 +2,7 @@
 
 help-bill = List, add or correct your bills, see what you owe, and mark them as paid
 help-bill-list = List your bills and documents, showing what’s due and what’s paid
-help-bill-list-more = Bills come from your email account (allod mail add) and from files (allod import). What Allod reads from a plain PDF is a guess, and is marked with ?. A bill never counts as spending: the payment on your statement does.
+help-bill-list-more = Bills come from your email account (allod mail add) and from files (allod import). What Allod reads from a plain PDF and can’t confirm is marked with ?. A bill never counts as spending: the payment on your statement does.
 help-bill-list-company = Only those from this company
 help-bill-list-due = Only the unpaid bills, with their total
 help-bill-list-search = Only those that contain all these words
@@ -82,7 +82,7 @@ documents-ask-due = When is it due?
 documents-due-missing = Choose a date first.
 documents-discount = { $discounted } until { $day }
 documents-reminded = A reminder came after that, on { $day }. Check that the payment arrived.
-documents-maybe-part = You already have: { $other }, { $other_day }, { $other_amount }.
+documents-maybe-part = You already have: { $other_in_full }.
 documents-price-notice = { $prices ->
         [0] This email seems to announce a higher price.
         [1] It looks like the price is going up to { $amount }.
@@ -243,6 +243,14 @@ documents-of-company = Bills and documents
 documents-correct = Edit details
 documents-correct-guessed = Read from the text. Check before you pay.
 documents-correct-do = Looks right
+documents-ask-reading = Did Allod read this correctly?
+documents-reading-line = The document says
+documents-reading-holds = Your answer also holds for this sender’s other bills.
+documents-reading-no-bill = Not a bill
+documents-reading-amount = Allod read { $amount } in “{ $line }”, and nothing confirms it.
+documents-reading-amount-alone = Nothing confirms the amount that Allod read.
+documents-reading-next = It isn’t counted yet. If that’s right: allod bill correct { $id }. If not, add --{ $field }, --currency, --due, --direct-debit or --category.
+documents-reading-list-next = Some bills aren’t counted until you confirm what Allod read: allod bill show { $id }
 documents-corrected = The details have been saved.
 
 ## Today.

@@ -2,7 +2,7 @@
 
 help-bill = Lister, ajouter, corriger ou marquer payées vos factures, et voir ce que vous devez
 help-bill-list = Lister vos factures et documents, avec ce qui est dû et ce qui est payé
-help-bill-list-more = Les factures viennent de votre boîte mail (allod mail add) et de fichiers (allod import). Ce qu’Allod lit dans un simple PDF est deviné, et marqué d’un point d’interrogation. Une facture ne compte jamais comme dépense : c’est le paiement de votre relevé qui compte.
+help-bill-list-more = Les factures viennent de votre compte e-mail (allod mail add) et de fichiers (allod import). Ce qu’Allod lit dans un simple PDF sans pouvoir le confirmer est marqué d’un ?. Une facture ne compte jamais comme dépense : c’est le paiement sur votre relevé qui compte.
 help-bill-list-company = Seulement ceux de cette entreprise
 help-bill-list-due = Seulement les factures à payer, avec leur total
 help-bill-list-search = Seulement ceux qui contiennent tous ces mots
@@ -82,7 +82,7 @@ documents-ask-due = Quelle est son échéance ?
 documents-due-missing = Choisissez d’abord une date.
 documents-discount = { $discounted } jusqu’au { $day }
 documents-reminded = Une relance est arrivée ensuite, le { $day }. Vérifiez que le paiement a bien été reçu.
-documents-maybe-part = Vous avez déjà : { $other }, { $other_day }, { $other_amount }.
+documents-maybe-part = Vous avez déjà : { $other_in_full }.
 documents-price-notice = { $prices ->
         [0] Cet e-mail semble annoncer une hausse de prix.
         [1] Le prix semble passer à { $amount }.
@@ -243,6 +243,14 @@ documents-of-company = Factures et documents
 documents-correct = Modifier les détails
 documents-correct-guessed = Lu dans le texte. Vérifiez avant de payer.
 documents-correct-do = C’est exact
+documents-ask-reading = Allod a-t-il bien lu ?
+documents-reading-line = Le document indique
+documents-reading-holds = Votre réponse vaut aussi pour les autres factures de cet expéditeur.
+documents-reading-no-bill = Pas une facture
+documents-reading-amount = Allod a lu { $amount } dans « { $line } », et rien ne le confirme.
+documents-reading-amount-alone = Rien ne confirme le montant qu’Allod a lu.
+documents-reading-next = Elle n’est pas encore comptée. Si c’est exact : allod bill correct { $id }. Sinon, ajoutez --{ $field }, --currency, --due, --direct-debit ou --category.
+documents-reading-list-next = Certaines factures ne sont pas comptées tant que vous n’avez pas confirmé ce qu’Allod a lu : allod bill show { $id }
 documents-corrected = Les informations sont enregistrées.
 
 ## Today.

@@ -1,16 +1,29 @@
 ## The question about each sender of bills.
 
-help-bill-questions = List the senders of bills that Allod asks you about
+help-bill-questions = List the senders and the amounts that Allod asks you about
 help-bill-questions-all = Also list those that are confirmed or marked as a scam
 help-bill-questions-confirm-harmless = Say yes to all senders whose bills match your payments and raise no doubt
 help-bill-sender = Show what is known about a sender, or say who it is
 help-bill-sender-sender = Its id, or its domain or address
 help-bill-sender-confirm = Yes, it is the suggested company
 help-bill-sender-company = It is this company instead
+help-bill-sender-direct-debit = Whether its bills are paid automatically
+help-bill-sender-currency = The currency of its bills, such as AUD
+help-bill-sender-month-first = Whether it writes the month before the day
 help-bill-sender-scam = It is a scam: leave it out of your totals and companies
 help-bill-sender-undo = Undo your answer
 
 senders-ask = Is { $address } { $name }?
+senders-ask-terms = Is this how { $name } bills you?
+senders-terms-automatic = Its bills are paid automatically.
+senders-terms-by-hand = You pay its bills yourself.
+senders-terms-currency = Its amounts are in { $currency }.
+senders-terms-day-first = It writes the day before the month.
+senders-terms-month-first = It writes the month before the day.
+senders-terms-dates = Dates
+senders-terms-day = Day first
+senders-terms-month = Month first
+senders-terms-next = If its bills are to be read otherwise, add --direct-debit, --currency or --month-first.
 senders-ask-connected = Is this connected company really { $name }?
 senders-ask-mails = { $count ->
         [one] Is this email really from { $name }?

@@ -1,16 +1,29 @@
 ## La question sur chaque expéditeur de factures.
 
-help-bill-questions = Lister les expéditeurs de factures sur lesquels Allod vous interroge
+help-bill-questions = Lister les expéditeurs et les montants sur lesquels Allod vous interroge
 help-bill-questions-all = Lister aussi ceux qui sont confirmés ou signalés comme arnaque
 help-bill-questions-confirm-harmless = Répondre oui pour tous les expéditeurs dont les factures correspondent à vos paiements et ne laissent aucun doute
 help-bill-sender = Afficher ce qu’Allod sait d’un expéditeur, ou indiquer de qui il s’agit
 help-bill-sender-sender = Son identifiant, son domaine ou son adresse
 help-bill-sender-confirm = Oui, c’est l’entreprise proposée
 help-bill-sender-company = C’est plutôt cette entreprise
+help-bill-sender-direct-debit = Si ses factures sont payées automatiquement
+help-bill-sender-currency = La devise de ses factures, par exemple AUD
+help-bill-sender-month-first = Si ses dates donnent le mois avant le jour
 help-bill-sender-scam = C’est une arnaque : la retirer de vos totaux et de vos entreprises
 help-bill-sender-undo = Annuler votre réponse
 
 senders-ask = { $address }, est-ce bien { $name } ?
+senders-ask-terms = Est-ce ainsi que { $name } vous facture ?
+senders-terms-automatic = Ses factures sont payées automatiquement.
+senders-terms-by-hand = Vous payez ses factures vous-même.
+senders-terms-currency = Ses montants sont en { $currency }.
+senders-terms-day-first = Ses dates donnent le jour avant le mois.
+senders-terms-month-first = Ses dates donnent le mois avant le jour.
+senders-terms-dates = Dates
+senders-terms-day = Jour d’abord
+senders-terms-month = Mois d’abord
+senders-terms-next = Si ses factures doivent être lues autrement, ajoutez --direct-debit, --currency ou --month-first.
 senders-ask-connected = Cette entreprise reliée est-elle bien { $name } ?
 senders-ask-mails = { $count ->
         [one] Cet e-mail vient-il bien de l’entreprise { $name } ?

@@ -5,7 +5,8 @@ use std::ops::Deref;
 use allod_api::{
     ACCOUNT_SEPARATOR, BillChangeJson, BillState, BillWarning, DOCUMENT_CATEGORIES,
     DOCUMENT_FIELDS, DocumentCategory, DocumentJson, DocumentSummaryJson, InstalmentJson,
-    InstalmentState, SettlingPaymentJson, Standing, Subtype, TransferJson, UpcomingKind, Url,
+    InstalmentState, OpenValue, SettlingPaymentJson, Standing, Subtype, TransferJson, UpcomingKind,
+    Url,
 };
 use allod_finance::days_between;
 use allod_protocol::model::value::Type;
@@ -21,7 +22,7 @@ use crate::{
     Argument, Lang, Message,
     insights::figures::parse_number,
     locale::{Locale, timestamp_of},
-    typed,
+    senders, typed,
 };
 
 /// Nobody is about to pay a bill that was received, written and due longer ago than this.
@@ -233,9 +234,54 @@ impl<'w> Worded<'w> {
         ]
     }
 
+    /// Whether it is paid, and a further payment is offered for it.
+    pub fn may_be_paid_twice(&self) -> bool {
+        self.state == BillState::Paid && self.is_guessed("paid_by")
+    }
+
+    /// Says what Allod read and asks about, in one sentence for each value.
+    pub fn reading_messages(&self) -> Vec<Message> {
+        let Some(reading) = &self.reading else {
+            return Vec::new();
+        };
+        let is_open = |value| reading.open.contains(&value);
+
+        let mut messages = Vec::new();
+        match (&reading.amount, &reading.line) {
+            _ if !is_open(OpenValue::Amount) => {}
+            (Some(amount), Some(line)) => {
+                let amount = self.money(amount, self.currency.as_deref());
+                messages.push(msg!("documents-reading-amount", amount, line));
+            }
+            _ => messages.push("documents-reading-amount-alone".into()),
+        }
+        let is_direct_debit = is_open(OpenValue::DirectDebit).then_some(self.direct_debit);
+        let mut currency = None;
+        if is_open(OpenValue::Currency) {
+            currency = self.currency.as_deref();
+        }
+        messages.extend(senders::terms(
+            is_direct_debit,
+            currency,
+            reading.month_first,
+        ));
+        messages
+    }
+
+    /// The id of a few words on what Allod read and asks about.
+    pub fn reading_note_id(&self) -> Option<&'static str> {
+        if self.reading.as_ref()?.open.contains(&OpenValue::Amount) {
+            Some("documents-short-amount")
+        } else {
+            Some("documents-short-terms")
+        }
+    }
+
     /// The id of the sentence that offers a payment.
     pub fn offer_id(&self) -> &'static str {
-        if self.payment_is_part {
+        if self.may_be_paid_twice() {
+            "documents-maybe-paid-twice"
+        } else if self.payment_is_part {
             "documents-maybe-partly-paid"
         } else {
             "documents-maybe-paid"
@@ -250,7 +296,9 @@ impl<'w> Worded<'w> {
                 .iter()
                 .any(|payment| Some(payment.amount.as_str()) == undone)
         });
-        if self.payment_is_part {
+        if self.may_be_paid_twice() {
+            Some("documents-may-be-paid-twice")
+        } else if self.payment_is_part {
             Some("documents-may-be-partly-paid")
         } else if self.is_guessed("paid_by") {
             Some("documents-may-be-paid")
@@ -276,19 +324,21 @@ impl<'w> Worded<'w> {
             .payments
             .last()
             .is_some_and(|payment| payment.amount.starts_with('-'));
-        Some(if self.category == credit_note || is_refunded {
-            "documents-settled"
-        } else if is_credited && self.payments.is_empty() && !self.marked_paid {
-            "documents-cancelled"
-        } else if self.is_settled() {
-            "documents-paid-on"
-        } else if self.marked_paid {
-            "documents-paid-marked"
-        } else if self.payable.is_none() {
-            "documents-settled"
-        } else {
-            "documents-paid-itself"
-        })
+        Some(
+            if self.category == credit_note || is_refunded || self.may_be_paid_twice() {
+                "documents-settled"
+            } else if is_credited && self.payments.is_empty() && !self.marked_paid {
+                "documents-cancelled"
+            } else if self.is_settled() {
+                "documents-paid-on"
+            } else if self.marked_paid {
+                "documents-paid-marked"
+            } else if self.payable.is_none() {
+                "documents-settled"
+            } else {
+                "documents-paid-itself"
+            },
+        )
     }
 
     /// Says what a further document changed: the amount, the due day and the bank account.
@@ -411,7 +461,7 @@ impl<'w> Worded<'w> {
             Some(name) => Argument::from(name),
             None => self.locale.text("documents-no-seller").into(),
         };
-        let [other, other_day, other_amount] = self
+        let other = self
             .maybe_part_of
             .as_ref()
             .or(self.maybe_parts.first())
@@ -449,9 +499,8 @@ impl<'w> Worded<'w> {
                 .as_ref()
                 .map(|it| self.money(&it.amount, Some(&it.currency)))
                 .unwrap_or_default(),
-            other,
-            other_day,
-            other_amount,
+            other_in_full = other.iter().filter(|words| !words.is_empty()).join(", "),
+            other = other[0].as_str(),
             name = name(),
             usual = self.usual_sender.as_deref().unwrap_or_default(),
             sender = self.sender.as_ref().map_or_else(name, Argument::from),
@@ -562,6 +611,9 @@ pub fn transfer_fields(transfer: &TransferJson, locale: &Locale) -> Vec<Transfer
             printed: account.printed_number(),
             ..field(label, account.number())
         });
+    }
+    if let Some(bic) = &transfer.bic {
+        fields.push(field(locale.text("page-label-document-bic"), bic));
     }
     if let Some(reference) = &transfer.reference {
         fields.push(field(

@@ -8,6 +8,10 @@ use crate::{Message, bills::print_accounts};
 #[must_use]
 pub fn question(sender: &SenderJson) -> Message {
     let name = &sender.company;
+    if sender.asks_terms {
+        return msg!("senders-ask-terms", name);
+    }
+
     let Some(address) = &sender.address else {
         let count = sender.documents;
         return match (sender.standing, sender.kind) {
@@ -63,6 +67,10 @@ pub fn warnings(sender: &SenderJson) -> Vec<Message> {
 pub fn evidence(sender: &SenderJson) -> Vec<Message> {
     let name = &sender.company;
     let mut evidence = Vec::new();
+    if sender.asks_terms {
+        return evidence;
+    }
+
     if sender.payments > 0 {
         evidence.push(msg!("senders-payments", name, count = sender.payments));
     } else {
@@ -83,6 +91,39 @@ pub fn evidence(sender: &SenderJson) -> Vec<Message> {
         evidence.push("senders-odd-stays".into());
     }
     evidence
+}
+
+/// Says how a sender's bills are read, as far as they don't prove it.
+#[must_use]
+pub fn terms(
+    is_direct_debit: Option<bool>,
+    currency: Option<&str>,
+    is_month_first: Option<bool>,
+) -> Vec<Message> {
+    let mut terms = Vec::new();
+    match is_direct_debit {
+        Some(true) => terms.push("senders-terms-automatic".into()),
+        Some(false) => terms.push("senders-terms-by-hand".into()),
+        None => {}
+    }
+    terms.extend(currency.map(|currency| msg!("senders-terms-currency", currency)));
+    match is_month_first {
+        Some(true) => terms.push("senders-terms-month-first".into()),
+        Some(false) => terms.push("senders-terms-day-first".into()),
+        None => {}
+    }
+    terms
+}
+
+/// The [`terms`] that a yes to this sender confirms.
+#[must_use]
+pub fn terms_of(sender: &SenderJson) -> Vec<Message> {
+    let is_direct_debit = sender.direct_debit_guessed.then_some(sender.direct_debit);
+    terms(
+        is_direct_debit,
+        sender.currency.as_deref(),
+        sender.month_first,
+    )
 }
 
 /// Says which other account a bill names, or else that it demands a transfer.

@@ -155,24 +155,23 @@ impl Index {
             .collect()
     }
 
-    /// The newest `limit` of [`Self::gift_paths`], each with these fields in the form of
-    /// [`Self::list_records`].
-    #[must_use]
-    pub fn list_gifts(
+    /// Visits the newest `limit` of [`Self::gift_paths`], whether they are accepted or not.
+    pub fn for_each_gift(
         &self,
         giver: RelationshipId,
         kind: &str,
-        fields: &[&str],
         limit: u32,
-    ) -> Vec<(String, Json)> {
+        visit: &mut dyn FnMut(&Row),
+    ) {
         let given = self
             .records_of_kind(kind)
             .filter(|record| record.giver() == Some(giver))
             .collect();
-        let is_wanted = |name: &str| fields.contains(&name);
-        sorted_page(given, EncodedRecord::compare_newest_first, 0, limit)
-            .map(|record| (record.path(kind), record.to_json(is_wanted)))
-            .collect()
+        let mut row = Row::default();
+        for record in sorted_page(given, EncodedRecord::compare_newest_first, 0, limit) {
+            table::refill_row(&mut row, record.id(), record.fields(), &mut Vec::new());
+            visit(&row);
+        }
     }
 
     /// Visits each record of a kind in the order of ids, without the values of gifts that are not

@@ -40,7 +40,9 @@ pub fn parse_creditor_reference(text: &str) -> Option<String> {
 #[must_use]
 pub fn is_qr_iban(iban: &str) -> bool {
     (iban.starts_with("CH") || iban.starts_with("LI"))
-        && iban.get(4..9).is_some_and(|code| QR_BANK_CODES.contains(&code))
+        && iban
+            .get(4..9)
+            .is_some_and(|code| QR_BANK_CODES.contains(&code))
 }
 
 /// The text in the groups in which a payment part prints it, if it is a Swiss QR reference. Its

@@ -15,6 +15,8 @@ json_structs! {
         payee: String,
         /// An IBAN, or the account in its country's form, such as `Sort code 20-45-77 / 41928365`.
         account: String,
+        /// The BIC of its bank, if the bill states one.
+        bic?: Option<String>,
         /// What the bill asks to be quoted, or else its number.
         reference?: Option<String>,
         /// Above zero, with two decimals.
@@ -22,18 +24,20 @@ json_structs! {
         /// Empty if the bill names none.
         currency: String,
         /// The text of the QR code that banking apps scan (EPC069-12). Only a transfer in euros to
-        /// an IBAN of SEPA has one.
+        /// an IBAN of SEPA has one, and outside the EEA only with a `bic`.
         epc_code?: Option<String>,
     }
 }
 
 impl TransferJson {
-    /// Describes a transfer of `amount`, which is written like `84.50`. An empty `reference` is
-    /// none. Returns `None` unless the amount is above zero.
+    /// Describes a transfer of `amount`, which is written like `84.50`. An empty `bic` or
+    /// `reference` is none. Returns `None` unless the amount is above zero, or if the account is a
+    /// Swiss one that takes no transfer with this reference.
     #[must_use]
     pub fn new(
         payee: &str,
         account: &Account,
+        bic: &str,
         reference: &str,
         amount: &str,
         currency: &str,
@@ -42,7 +46,16 @@ impl TransferJson {
             return None;
         }
 
+        let is_qr_iban = iban::is_qr_iban(account.number());
+        let qr_reference = iban::parse_qr_reference(reference);
+        let reference = if is_qr_iban {
+            &qr_reference?
+        } else {
+            reference
+        };
+
         let mut transfer = Self {
+            bic: iban::parse_bic(bic),
             payee: one_line(payee, NAME_MAX_CHARS),
             account: account.to_string(),
             reference: Some(one_line(reference, TEXT_MAX_CHARS)).filter(|text| !text.is_empty()),
@@ -50,15 +63,19 @@ impl TransferJson {
             currency: currency.to_owned(),
             epc_code: None,
         };
-        transfer.epc_code = account.sepa_iban().and_then(|iban| transfer.to_epc(iban));
+        if !is_qr_iban {
+            transfer.epc_code = account.sepa_iban().and_then(|iban| transfer.to_epc(iban));
+        }
         Some(transfer)
     }
 
-    /// Writes version 002 of the code, in UTF-8 and without a BIC.
+    /// Writes version 002 of the code, in UTF-8.
     fn to_epc(&self, iban: &str) -> Option<String> {
         let (units, cents) = self.amount.split_once('.')?;
         let is_amount = units.len() <= UNITS_MAX_DIGITS && cents.len() <= 2;
-        if self.currency != "EUR" || self.payee.is_empty() || !is_amount {
+        let bic = self.bic.as_deref().unwrap_or_default();
+        let lacks_bic = bic.is_empty() && iban::needs_bic(iban);
+        if self.currency != "EUR" || self.payee.is_empty() || !is_amount || lacks_bic {
             return None;
         }
 
@@ -68,7 +85,7 @@ impl TransferJson {
             None => format!("\n{reference}"),
         };
         let Self { payee, amount, .. } = self;
-        let code = format!("BCD\n002\n1\nSCT\n\n{payee}\n{iban}\nEUR{amount}\n\n{remittance}");
+        let code = format!("BCD\n002\n1\nSCT\n{bic}\n{payee}\n{iban}\nEUR{amount}\n\n{remittance}");
         Some(code.trim_end().to_owned()).filter(|code| code.len() <= CODE_MAX_BYTES)
     }
 }
@@ -87,7 +104,7 @@ mod tests {
 
     fn code(payee: &str, account: &str, reference: &str, currency: &str) -> Option<String> {
         let account = Account::parse(account).unwrap();
-        let transfer = TransferJson::new(payee, &account, reference, "84.50", currency);
+        let transfer = TransferJson::new(payee, &account, "", reference, "84.50", currency);
         transfer.unwrap().epc_code
     }
 
@@ -105,6 +122,29 @@ mod tests {
     }
 
     #[test]
+    fn a_swiss_account_needs_its_bic_for_a_code_and_a_qr_iban_its_reference() {
+        let transfer = |iban, bic, reference| {
+            let account = Account::parse(iban).unwrap();
+            TransferJson::new("Lund", &account, bic, reference, "5.00", "EUR")
+        };
+        let code = |bic| {
+            transfer("CH9300762011623852957", bic, "7")
+                .unwrap()
+                .epc_code
+        };
+        assert_eq!(code(""), None);
+        assert!(code("POFICHBE").unwrap().contains("SCT\nPOFICHBE\nLund"));
+
+        let qr_iban = "CH3430808004471220913";
+        assert!(transfer(qr_iban, "", "70412").is_none());
+        let with_reference = transfer(qr_iban, "", "000000000000447100000704124").unwrap();
+        assert_eq!(
+            with_reference.reference.unwrap(),
+            "00 00000 00000 44710 00007 04124"
+        );
+    }
+
+    #[test]
     fn only_euros_to_an_iban_of_sepa_have_a_code() {
         assert_eq!(code("Roux", IBAN, "", "CHF"), None);
         assert_eq!(code("Roux", "20-45-77 41928365", "", "EUR"), None);
@@ -112,7 +152,7 @@ mod tests {
 
         let account = Account::parse(IBAN).unwrap();
         for amount in ["0.00", "-5.00"] {
-            assert!(TransferJson::new("Roux", &account, "", amount, "EUR").is_none());
+            assert!(TransferJson::new("Roux", &account, "", "", amount, "EUR").is_none());
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Lists the invoices that connected companies sent, with what is left to pay of each.
 //!
-//! It needs no bank statement and no file reader, so a phone runs it too. An invoice can replace or
-//! credit only another of the same sender.
+//! It needs no bank statement and no file reader, so a phone runs it too. `bills` settles them, and
+//! this file gives each document its share of the result.
 
 use std::collections::BTreeMap;
 
@@ -9,17 +9,23 @@ use allod_api::{
     INVOICE_KIND, InvoiceJson, InvoiceState, Items, ListInvoices, OwedAmountJson, OwedSumJson,
     SumInvoices, TransferJson, invoice::format_with_cents,
 };
-use allod_finance::days_between;
-use allod_messages::{fields::split_path, plain, record_text::text_in};
+use allod_messages::plain;
 use allod_protocol::{
-    model::{sorting::CompactSort, time::Timestamp, value::Date},
+    model::sorting::CompactSort,
     sharing::gift::acceptance::{Decision, ListDecisions},
 };
-use allod_text::account::{self, Account};
+use allod_text::{
+    account::{self, Account},
+    time_text,
+};
 use rust_decimal::Decimal;
-use serde_json::Value as Json;
 
 use crate::{
+    bills::{
+        debts::{Debt, Joins, group_into_debts, is_follow_up, suggest_joins},
+        document::{CREDIT_NOTE, Document, OTHER, parse_amount},
+        payment_matching::Ledger,
+    },
     index::with_index,
     server::{Api, Reply, input::parse_kind},
 };
@@ -28,23 +34,8 @@ use crate::{
 const PER_COMPANY_MAX: u32 = 200;
 /// The most letters of a text that an answer has. The longest real one is a number of 40.
 const TEXT_MAX_CHARS: usize = 64;
-/// Two invoices with one number that are dated further apart are two debts, since numbers may begin
-/// anew.
-const REPEATED_WITHIN_DAYS: i64 = 20;
 /// The fields that say what to pay, by when and where.
 const DEMAND_FIELDS: [&str; 4] = ["total", "payable", "due", "iban"];
-const FIELDS: [&str; 10] = [
-    "number",
-    "date",
-    "due",
-    "total",
-    "payable",
-    "currency",
-    "iban",
-    "refers_to",
-    "file_name",
-    "paid_by",
-];
 
 /// Handles `GET /v1/invoices`.
 pub(super) async fn list_invoices(api: Api, _: ListInvoices) -> Reply<Items<InvoiceJson>> {
@@ -61,16 +52,17 @@ pub(super) async fn list_invoices(api: Api, _: ListInvoices) -> Reply<Items<Invo
     let mut invoices = with_index(&api, move |index| {
         let mut invoices = Vec::new();
         for decision in &decisions {
-            let records = index.list_gifts(decision.giver, INVOICE_KIND, &FIELDS, PER_COMPANY_MAX);
-            let documents = records.iter().map(|(record, fields)| {
-                let mut document = Document::new(decision, record, fields);
-                document.arrived = index.first_written_at(record);
-                let added = &mut document.json.added_later;
-                *added = index.fields_given_after(record, "number");
-                added.retain(|field| DEMAND_FIELDS.contains(&field.as_str()));
-                document
+            let mut documents = Vec::new();
+            index.for_each_gift(decision.giver, INVOICE_KIND, PER_COMPANY_MAX, &mut |row| {
+                let record = format!("{INVOICE_KIND}/{}", row.id);
+                let received = index.first_written_at(&record).and_then(time_text::to_jiff);
+                let shop = decision.giver.to_full_string();
+                documents.push(Document {
+                    added_later: index.fields_given_after(&record, "number"),
+                    ..Document::from_invoice(row, shop, &decision.peer, received)
+                });
             });
-            invoices.extend(describe_all(documents.collect()));
+            invoices.extend(describe_all(decision, documents));
         }
         invoices
     })
@@ -119,230 +111,108 @@ fn sum_due(invoices: &[InvoiceJson]) -> OwedSumJson {
     }
 }
 
-/// One invoice, with the numbers by which it is settled against the others of its sender.
-struct Document {
-    json: InvoiceJson,
-    /// What it asks for after its credit notes, or `None` if its amount is missing.
-    balance: Option<Decimal>,
-    left: Option<Decimal>,
-    is_credit: bool,
-    is_marked_paid: bool,
-    is_replaced: bool,
-    is_repeated: bool,
-    arrived: Option<Timestamp>,
-}
-
-impl Document {
-    fn new(sender: &Decision, record: &str, fields: &Json) -> Self {
-        let text = |name| {
-            let text = plain(&text_in(fields, name));
-            text.chars().take(TEXT_MAX_CHARS).collect::<String>()
-        };
-        let day = |name| Date::parse(&text(name)).map(|day| day.to_string());
-        let total = parse_amount(&text("total"));
-        // A company can add this field to an invoice later, and must not raise it that way.
-        let payable = parse_amount(&text("payable")).filter(|payable| Some(*payable) <= total);
-        let balance = payable.or(total);
-
-        let json = InvoiceJson {
-            invoice: split_path(record).1.to_owned(),
-            peer: sender.peer.clone(),
-            id: sender.giver.to_full_string(),
-            accepted: sender.accepted == Some(true),
-            number: text("number"),
-            date: day("date"),
-            due: day("due"),
-            total: total.map(format_with_cents),
-            currency: text("currency"),
-            iban: text("iban"),
-            refers_to: text("refers_to"),
-            file_name: text("file_name"),
-            ..InvoiceJson::default()
-        };
-        Self {
-            json,
-            balance,
-            left: balance,
-            is_credit: total.is_some_and(|total| total < Decimal::ZERO),
-            is_marked_paid: !text("paid_by").is_empty(),
-            is_replaced: false,
-            is_repeated: false,
-            arrived: None,
-        }
-    }
-
-    /// Whether both seem to be versions of one invoice, or of one credit note.
-    fn is_version_of(&self, other: &Self) -> bool {
-        let day = |document: &Self| {
-            document
-                .json
-                .date
-                .as_ref()?
-                .parse::<jiff::civil::Date>()
-                .ok()
-        };
-        self.json.number == other.json.number
-            && self.is_credit == other.is_credit
-            && day(self)
-                .zip(day(other))
-                .is_none_or(|(own, others)| days_between(own, others).abs() <= REPEATED_WITHIN_DAYS)
-    }
-
-    /// Where it stands among its sender's documents. A computer's bills have the same order.
-    fn position(&self) -> impl Ord {
-        let is_correction = !self.is_credit && !self.json.refers_to.is_empty();
-        (
-            self.arrived,
-            &self.json.date,
-            self.is_credit || is_correction,
-            is_correction,
-            &self.json.number,
-        )
-    }
-
-    /// Whether it credits the whole of `invoice` only so that `correction` can take its place.
-    fn cancels(&self, invoice: &Self, correction: &Self) -> bool {
-        self.is_credit
-            && self.balance.map(|balance| -balance) == invoice.balance
-            && self.json.date <= correction.json.date
-    }
-
-    fn into_json(self) -> InvoiceJson {
-        let state = match self.left {
-            _ if self.is_replaced => InvoiceState::Replaced,
-            _ if self.is_marked_paid => InvoiceState::Paid,
-            _ if self.is_repeated => InvoiceState::Repeated,
-            Some(left) if left.is_zero() => InvoiceState::Settled,
-            Some(left) if left < Decimal::ZERO => InvoiceState::Credit,
-            _ => InvoiceState::Due,
-        };
-        InvoiceJson {
-            state,
-            left: self.left.map(format_with_cents),
-            ..self.json
-        }
-    }
-}
-
 /// Describes the invoices of one sender, after its corrections and credit notes. A record without a
 /// number is none, since its sender can still change it.
-fn describe_all(mut documents: Vec<Document>) -> Vec<InvoiceJson> {
-    documents.retain(|document| !document.json.number.is_empty());
-
-    // A sender chooses dates and ids, so the first to arrive counts, or else the lowest.
-    for index in 0..documents.len() {
-        let rank = |index: usize| (documents[index].arrived, documents[index].balance, index);
-        let is_repeated = (0..documents.len()).any(|other| {
-            rank(other) < rank(index) && documents[index].is_version_of(&documents[other])
-        });
-        documents[index].is_repeated = is_repeated;
+fn describe_all(sender: &Decision, mut documents: Vec<Document>) -> Vec<InvoiceJson> {
+    documents.retain(|document| document.category != OTHER);
+    for document in &mut documents {
+        // No register names the company here.
+        document.company_id = sender.giver.to_full_string();
     }
-
-    let mut oldest_first = Vec::from_iter(0..documents.len());
-    oldest_first.compact_sort_by_key(|index| documents[*index].position());
-    let targets = find_targets(&documents, &oldest_first);
-
-    for invoice in 0..documents.len() {
-        let mut followers = oldest_first.clone();
-        followers.retain(|other| targets[*other] == Some(invoice));
-        apply_credit_notes(&mut documents, invoice, &followers);
-    }
-    apply_corrections(&mut documents, &targets);
-
     let known = known_accounts(&documents);
-    let invoices = documents.into_iter().map(Document::into_json);
-    invoices.map(|json| with_transfer(json, &known)).collect()
+
+    let joins = Joins::default();
+    let debts = group_into_debts(documents, &joins);
+    let suggestions = suggest_joins(&debts, &vec![false; debts.len()], &joins);
+
+    let mut invoices = Vec::new();
+    for (debt, whole) in debts.iter().zip(suggestions) {
+        let is_repeated = whole.is_some() && !is_follow_up(&debt.bill);
+        for (position, document) in debt.documents.iter().enumerate() {
+            let (mut state, left) = share_of(debt, position);
+            if is_repeated && state == InvoiceState::Due {
+                state = InvoiceState::Repeated;
+            }
+
+            let mut invoice = InvoiceJson {
+                state,
+                left: left.map(format_with_cents),
+                ..describe(sender, document)
+            };
+            if document.id == debt.bill.id {
+                let later = debt.documents[position + 1..].iter();
+                let credits = later.filter(|later| later.category == CREDIT_NOTE);
+                invoice.credit_notes = credits.map(|credit| credit.id.clone()).collect();
+            }
+            invoices.push(with_transfer(invoice, &known));
+        }
+    }
+    invoices
 }
 
-/// Sets credit notes off against an invoice. `followers` are the documents that refer to it, oldest
-/// first.
+/// Where the document at this `position` of a debt stands, and the amount that is shown with it.
 ///
-/// As on a computer, a mark stands on the newest document that the person saw, and says that she
-/// paid what was left then. So a credit note that came after it is owed back.
-fn apply_credit_notes(documents: &mut [Document], invoice: usize, followers: &[usize]) {
-    let (credits, corrections): (Vec<usize>, Vec<usize>) =
-        followers.iter().partition(|it| documents[**it].is_credit);
-
-    // A mark on a credit note says nothing of an invoice that came later.
-    let is_earlier = |credit: &usize| documents[*credit].position() < documents[invoice].position();
-    let earlier_count = credits.partition_point(is_earlier);
-    let (earlier, later) = credits.split_at(earlier_count);
-    for &credit in earlier {
-        set_off_credit(documents, invoice, credit);
+/// The main document has what is to pay. Money that is due back stands on the newest document,
+/// where the person's next mark belongs.
+fn share_of(debt: &Debt, position: usize) -> (InvoiceState, Option<Decimal>) {
+    let document = &debt.documents[position];
+    let is_main = document.id == debt.bill.id;
+    if !is_main && document.category != CREDIT_NOTE {
+        return (InvoiceState::Replaced, document.balance());
     }
 
-    let is_invoice_marked = documents[invoice].is_marked_paid;
-    let seen_count = match later.iter().rposition(|it| documents[*it].is_marked_paid) {
-        Some(last_marked) => last_marked + 1,
-        None if is_invoice_marked => 0,
-        None => later.len(),
-    };
-    let (seen, after_payment) = later.split_at(seen_count);
-    for &credit in seen {
-        set_off_credit(documents, invoice, credit);
-        let id = documents[credit].json.invoice.clone();
-        documents[invoice].json.credit_notes.push(id);
-    }
-
-    let is_rest_paid = seen.last().is_some_and(|last| {
-        documents[*last].is_marked_paid && documents[*last].left == Some(Decimal::ZERO)
-    });
-    if is_rest_paid && !is_invoice_marked {
-        documents[invoice].is_marked_paid = true;
-        for &credit in seen {
-            documents[credit].is_marked_paid = false;
+    let left = Ledger::default().remaining(debt);
+    let is_newest = position + 1 == debt.documents.len();
+    let is_marked = debt.documents[position..]
+        .iter()
+        .any(|it| !it.paid_by.is_empty());
+    let marked = debt.marked_paid.unwrap_or_default();
+    let is_refunded = marked < Decimal::ZERO;
+    match left {
+        None if is_marked => (InvoiceState::Paid, None),
+        None => (InvoiceState::Due, None),
+        Some(left) if left > Decimal::ZERO && is_main => (InvoiceState::Due, Some(left)),
+        Some(left) if left < Decimal::ZERO && is_newest => (InvoiceState::Credit, Some(left)),
+        Some(left) if left > Decimal::ZERO || !is_marked => {
+            (InvoiceState::Settled, Some(Decimal::ZERO))
         }
-    }
-
-    // The correction counts what she paid, which must not be owed back as well.
-    if !corrections.is_empty() {
-        for &credit in after_payment {
-            documents[credit].left = Some(Decimal::ZERO);
+        _ if is_main && !is_refunded || is_newest && is_refunded => {
+            (InvoiceState::Paid, Some(marked))
         }
+        _ => (InvoiceState::Settled, Some(Decimal::ZERO)),
     }
 }
 
-/// Lowers an invoice by as much of a credit note as it can take.
-fn set_off_credit(documents: &mut [Document], invoice: usize, credit: usize) {
-    let (Some(owed), Some(credited)) = (documents[invoice].left, documents[credit].left) else {
-        return;
-    };
+/// Describes a document by its own values.
+fn describe(sender: &Decision, document: &Document) -> InvoiceJson {
+    let text = |text: &str| String::from_iter(plain(text).chars().take(TEXT_MAX_CHARS));
+    let mut added_later = document.added_later.clone();
+    added_later.retain(|field| DEMAND_FIELDS.contains(&field.as_str()));
 
-    let used = owed.min(-credited).max(Decimal::ZERO);
-    documents[invoice].balance = Some(owed - used);
-    documents[invoice].left = Some(owed - used);
-    documents[credit].left = Some(credited + used);
-}
-
-/// Marks the invoices that are replaced, and takes what was paid on them off their corrections.
-fn apply_corrections(documents: &mut [Document], targets: &[Option<usize>]) {
-    for (index, target) in targets.iter().enumerate() {
-        let Some(target) = *target else { continue };
-        if documents[index].is_credit {
-            continue;
-        }
-        documents[target].is_replaced = true;
-
-        // A sender could make its corrections refer to each other in a circle.
-        let earlier = std::iter::successors(Some(target), |earlier| targets[*earlier]);
-        let mut earlier = earlier.take(targets.len());
-        if let Some(paid) = earlier.find(|earlier| documents[*earlier].is_marked_paid) {
-            let paid = documents[paid].balance.unwrap_or_default();
-            documents[index].left = documents[index].left.map(|left| left - paid);
-        }
+    InvoiceJson {
+        invoice: document.id.clone(),
+        peer: sender.peer.clone(),
+        id: sender.giver.to_full_string(),
+        accepted: sender.accepted == Some(true),
+        number: text(&document.reference),
+        date: document.date.map(|day| day.to_string()),
+        due: document.due.map(|day| day.to_string()),
+        total: document.amount.map(format_with_cents),
+        currency: text(&document.currency),
+        iban: text(&document.account_list),
+        refers_to: text(&document.refers_to),
+        file_name: text(&document.file_name),
+        added_later,
+        ..InvoiceJson::default()
     }
 }
 
 /// The accounts on a sender's first invoice, and on those that the person has paid.
 fn known_accounts(documents: &[Document]) -> Vec<Account> {
-    let first = documents
-        .iter()
-        .filter(|document| !document.is_credit)
-        .min_by_key(|document| document.arrived);
-    let paid = documents.iter().filter(|document| document.is_marked_paid);
-    paid.chain(first)
-        .flat_map(|document| account::split(&document.json.iban))
-        .collect()
+    let invoices = documents.iter().filter(|it| it.category != CREDIT_NOTE);
+    let first = invoices.min_by_key(|document| document.received);
+    let paid = documents.iter().filter(|it| !it.paid_by.is_empty());
+    paid.chain(first).flat_map(Document::accounts).collect()
 }
 
 /// Adds how to pay an invoice, unless anything about it is in doubt.
@@ -360,64 +230,18 @@ fn with_transfer(mut invoice: InvoiceJson, known: &[Account]) -> InvoiceJson {
     {
         let currency = &invoice.currency;
         invoice.transfer =
-            TransferJson::new(&invoice.peer, &account, &invoice.number, left, currency);
+            TransferJson::new(&invoice.peer, &account, "", &invoice.number, left, currency);
     }
     invoice
 }
 
-/// For each document, the index of the invoice that it replaces or credits. If it names one that
-/// was replaced already, it concerns the newest correction.
-fn find_targets(documents: &[Document], oldest_first: &[usize]) -> Vec<Option<usize>> {
-    let mut targets = vec![None; documents.len()];
-    let mut corrections: Vec<Option<usize>> = vec![None; documents.len()];
-    for &index in oldest_first {
-        let Some(named) = find_named(documents, index) else {
-            continue;
-        };
-
-        let next_version = |invoice: &usize| {
-            let correction = corrections[*invoice]?;
-            let is_cancelled =
-                documents[index].cancels(&documents[*invoice], &documents[correction]);
-            (correction != index && !is_cancelled).then_some(correction)
-        };
-        // A sender could make its corrections refer to each other in a circle.
-        let versions = std::iter::successors(Some(named), next_version).take(documents.len());
-        let target = versions.last().unwrap_or(named);
-
-        targets[index] = Some(target);
-        if !documents[index].is_credit {
-            corrections[target] = Some(index);
-        }
-    }
-    targets
-}
-
-/// The index of the invoice whose number the document at `index` refers to.
-fn find_named(documents: &[Document], index: usize) -> Option<usize> {
-    let own = &documents[index].json;
-    if documents[index].is_repeated || own.refers_to.is_empty() || own.refers_to == own.number {
-        return None;
-    }
-    documents.iter().position(|other| {
-        other.json.number == own.refers_to
-            && other.json.currency == own.currency
-            && !other.is_credit
-            && !other.is_repeated
-    })
-}
-
-/// Parses an amount. One so large that a sum could overflow is rejected.
-fn parse_amount(text: &str) -> Option<Decimal> {
-    text.parse::<Decimal>()
-        .ok()
-        .filter(|amount| amount.abs() < 1_000_000_000_000_i64.into())
-}
-
 #[cfg(test)]
 mod tests {
-    use allod_protocol::model::{id::RelationshipId, path::Kind};
-    use serde_json::json;
+    use allod_finance::row::{Cell, Row};
+    use allod_protocol::{
+        model::{id::RelationshipId, path::Kind},
+        sharing::gift::ID_PREFIX,
+    };
 
     use super::*;
 
@@ -430,25 +254,28 @@ mod tests {
             kind: Kind::parse(INVOICE_KIND).unwrap(),
             accepted: Some(true),
         };
-        let text = |text: &str| json!({ "type": "text", "value": text });
-        let records = Vec::from_iter(invoices.iter().map(|[number, total, refers_to, paid_by]| {
-            let fields = json!({
-                "number": text(number),
-                "total": text(total),
-                "refers_to": text(refers_to),
-                "paid_by": text(paid_by),
+        let documents = invoices.iter().zip((0..100).rev()).map(|(texts, seconds)| {
+            let fields = ["number", "total", "refers_to", "paid_by"]
+                .into_iter()
+                .zip(texts);
+            let cells = fields.map(|(field, text)| Cell {
+                field: field.to_owned(),
+                text: (*text).to_owned(),
+                is_typed: field == "paid_by",
+                ..Cell::default()
             });
-            (format!("invoice/{number}"), fields)
-        }));
+            let row = Row {
+                id: format!("{ID_PREFIX}{}", 200 - seconds),
+                cells: cells.collect(),
+                ..Row::default()
+            };
+            let received = format!("2027-01-09T12:{:02}:{:02}Z", seconds / 60, seconds % 60);
+            Document::from_invoice(&row, "shop".to_owned(), "Shop", received.parse().ok())
+        });
 
-        let documents = records
-            .iter()
-            .zip((0..100).rev())
-            .map(|((record, fields), millis)| Document {
-                arrived: Some(Timestamp::from_millis(millis)),
-                ..Document::new(&sender, record, fields)
-            });
-        describe_all(documents.collect())
+        let mut described = describe_all(&sender, documents.collect());
+        described.sort_by_key(|invoice| invoice.invoice.clone());
+        described
             .into_iter()
             .map(|invoice| format!("{:?} {}", invoice.state, invoice.left.unwrap_or_default()))
             .collect()
@@ -471,10 +298,7 @@ mod tests {
             ["2", "5", "1", ""],
             ["3", "lots", "3", ""],
         ];
-        assert_eq!(
-            standing(&circle),
-            ["Replaced 5.00", "Replaced 5.00", "Due "]
-        );
+        assert_eq!(standing(&circle), ["Due 5.00", "Replaced 5.00", "Due "]);
     }
 
     #[test]
@@ -578,7 +402,7 @@ mod tests {
     #[test]
     fn a_settled_credit_note_does_not_pay_an_invoice_that_comes_later() {
         let unpaid = [["1", "100", "", ""], ["2", "-30", "1", "me"]];
-        assert_eq!(standing(&unpaid)[0], "Due 70.00");
+        assert_eq!(standing(&unpaid)[0], "Due 100.00", "she got her refund");
 
         let paid = [["1", "100", "", "me"], ["2", "-30", "1", ""]];
         assert_eq!(standing(&paid), ["Paid 70.00", "Settled 0.00"]);

@@ -1,20 +1,20 @@
 //! The commands that list the senders of bills, and answer the question about one.
 
 use allod_api::{
-    AnswerSender, ConfirmHarmlessSenders, ListSenders, SenderJson, ShowSender, Standing,
-    UndoSenderAnswer,
+    AnswerSender, ConfirmHarmlessSenders, ListDocuments, ListSenders, OpenValue, SenderJson,
+    ShowSender, UndoSenderAnswer,
 };
-use allod_messages::senders::{accounts, evidence, odd_account, question, warnings};
+use allod_messages::senders::{accounts, evidence, odd_account, question, terms_of, warnings};
 use clap::Args;
 use itertools::Itertools;
 
-use super::short_id;
+use super::{print_reading_note, short_id};
 use crate::terminal::{
-    CliResult, Consent, PagingArgs, Row, Session,
+    CliError, CliResult, Consent, PagingArgs, Row, Session,
     formatting::format_money,
     row::{print_table, tabulate},
     screen::{
-        eprint_line, locale, print, print_message, print_next_page_hint, print_notes,
+        eprint_line, is_json, locale, print, print_message, print_next_page_hint, print_notes,
         print_properties, render_table, translate,
     },
 };
@@ -38,6 +38,14 @@ pub struct SenderArgs {
     confirm: bool,
     #[arg(long, value_name = "WHO", group = "answer")]
     company: Option<String>,
+    #[arg(long, value_name = "true|false", hide_possible_values = true)]
+    #[arg(conflicts_with_all = ["scam", "undo"])]
+    direct_debit: Option<bool>,
+    #[arg(long, value_name = "TEXT", conflicts_with_all = ["scam", "undo"])]
+    currency: Option<String>,
+    #[arg(long, value_name = "true|false", hide_possible_values = true)]
+    #[arg(conflicts_with_all = ["scam", "undo"])]
+    month_first: Option<bool>,
     #[arg(long, group = "answer")]
     scam: bool,
     #[arg(long, group = "answer")]
@@ -51,6 +59,14 @@ pub async fn list(session: &Session, args: &SendersArgs) -> CliResult {
         return confirm_harmless(session, args.consent).await;
     }
 
+    if !is_json() && print_amount_questions(session).await? {
+        let senders = session.call(ListSenders::new().all(args.all)).await?;
+        if senders.items.is_empty() {
+            return Ok(());
+        }
+        print("")?;
+    }
+
     let empty_id = if args.all {
         "senders-none"
     } else {
@@ -61,9 +77,7 @@ pub async fn list(session: &Session, args: &SendersArgs) -> CliResult {
     print_table(&senders, summary_row)?;
     print_next_page_hint(pages.next_cursor());
 
-    let asked = senders
-        .iter()
-        .find(|sender| sender.standing == Standing::Unanswered);
+    let asked = senders.iter().find(|sender| sender.is_open());
     let id = asked.map_or("", |sender| short_id(&sender.id));
     let has_harmless = senders.iter().any(|sender| sender.harmless);
     let notes = [
@@ -71,6 +85,23 @@ pub async fn list(session: &Session, args: &SendersArgs) -> CliResult {
         ("senders-harmless-next", has_harmless),
     ];
     print_notes(&notes, &facts!(id))
+}
+
+/// Prints the bills whose amount nothing confirms, and returns whether there are any.
+async fn print_amount_questions(session: &Session) -> Result<bool, CliError> {
+    let mut bills = session
+        .call(ListDocuments::new().current(true))
+        .await?
+        .items;
+    bills.retain(|bill| {
+        let mut open = bill.reading.iter().flat_map(|reading| &reading.open);
+        open.any(|value| *value == OpenValue::Amount)
+    });
+    if !bills.is_empty() {
+        print_table(&bills, super::summary_row)?;
+        print_reading_note(&bills)?;
+    }
+    Ok(!bills.is_empty())
 }
 
 /// Shows the senders whose bills fit the person's payments, asks, and confirms exactly those.
@@ -101,7 +132,9 @@ pub async fn show_or_answer(session: &Session, args: SenderArgs) -> CliResult {
         session.call_or_print_json(request).await?;
         return print_message("senders-undone");
     }
-    if !args.confirm && !args.scam && args.company.is_none() {
+    let has_terms =
+        args.direct_debit.is_some() || args.currency.is_some() || args.month_first.is_some();
+    if !args.confirm && !args.scam && args.company.is_none() && !has_terms {
         return show(session, &args.sender).await;
     }
 
@@ -117,6 +150,9 @@ pub async fn show_or_answer(session: &Session, args: SenderArgs) -> CliResult {
 
     let request = AnswerSender::new(&sender.id)
         .company(args.company)
+        .direct_debit(args.direct_debit)
+        .currency(args.currency)
+        .month_first(args.month_first)
         .scam(args.scam)
         .version(sender.version.as_str());
     let answered = session.call_or_print_json(request).await?;
@@ -135,7 +171,7 @@ async fn show(session: &Session, id: &str) -> CliResult {
         row! { "documents-label-iban" => accounts(&sender) }
     });
     print_properties(&properties)?;
-    if sender.standing != Standing::Unanswered {
+    if !sender.is_open() {
         return Ok(());
     }
 
@@ -143,6 +179,7 @@ async fn show(session: &Session, id: &str) -> CliResult {
     let notes = [
         ("documents-warning-advice", sender.suspect),
         ("senders-answer-next", true),
+        ("senders-terms-next", !terms_of(&sender).is_empty()),
     ];
     print_notes(&notes, &facts!(id = short_id(&sender.id)))
 }
@@ -164,6 +201,7 @@ fn evidence_text(sender: &SenderJson) -> String {
         lines.push(format!("{}  {account}", short_id(&bill.id)));
     }
     lines.extend(evidence(sender).into_iter().map(|line| locale().text(line)));
+    lines.extend(terms_of(sender).into_iter().map(translate));
     lines.join("\n")
 }
 

@@ -40,11 +40,11 @@ use sha2::{Digest, Sha256};
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::confined::*;
 pub use self::guess::mail::{is_about_money, is_named_like_invoice, looks_like_bill};
-use self::{payment_part::PaymentPart, rows::Row, sums::Sums};
 pub(super) use self::{
     invoice::{is_cii, is_facturae, is_fattura_pa, is_ubl},
     signed::signed_content,
 };
+use self::{payment_part::PaymentPart, rows::Row, sums::Sums};
 pub use super::limits::DOCUMENT_MAX_BYTES;
 use super::{
     EncodedImport, Hints, ImportError, ImportItem, Imported, LooksLike, Notes,
@@ -417,13 +417,20 @@ impl DocumentContent {
         let asks_transfer = self
             .asks_transfer
             .then_some(Value::Scalar(Scalar::Boolean(true)));
-        let line = |(amount, line): &(Decimal, String)| (amount.to_string(), Scalar::Text(line.clone()));
+        let line =
+            |(amount, line): &(Decimal, String)| (amount.to_string(), Scalar::Text(line.clone()));
         let amount_lines = Value::Map(self.amount_lines.iter().map(line).collect());
         let other_days = self.other_days.clone().unwrap_or_default();
         let is_month_first = Value::Scalar(Scalar::Boolean(!other_days.is_month_first));
         let others = [
-            ("amount_lines", (!self.amount_lines.is_empty()).then_some(amount_lines)),
-            ("month_first", self.other_days.is_some().then_some(is_month_first)),
+            (
+                "amount_lines",
+                (!self.amount_lines.is_empty()).then_some(amount_lines),
+            ),
+            (
+                "month_first",
+                self.other_days.is_some().then_some(is_month_first),
+            ),
             ("other_date", day(other_days.date)),
             ("other_due", day(other_days.due)),
             ("other_instalments", amounts_by_day(&other_days.instalments)),

@@ -638,7 +638,17 @@ fn is_technical(path: &str) -> bool {
             | (
                 "document" | "waiting_document" | "answer_file",
                 _,
-                "original" | "media_type" | "guessed" | "paid_by" | "company" | "request"
+                "original"
+                    | "media_type"
+                    | "guessed"
+                    | "paid_by"
+                    | "company"
+                    | "request"
+                    | "amount_lines"
+                    | "month_first"
+                    | "other_date"
+                    | "other_due"
+                    | "other_instalments"
             )
             | ("company_log", _, "addresses" | "lines")
             | ("health", _, "offset" | "samples")

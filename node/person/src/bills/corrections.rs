@@ -1,7 +1,9 @@
 //! The person's changes to documents: correcting values, joining documents, and marking a bill as
 //! paid.
 
-use allod_api::{CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, InstalmentState};
+use allod_api::{
+    BillState, CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, InstalmentState, OpenValue,
+};
 use allod_app::{
     index::with_index,
     server::{Api, Reply, bad_parameter, input::parse_record_path},
@@ -11,23 +13,29 @@ use allod_protocol::model::{
     refusal::Refusal,
     value::{Scalar, Value},
 };
-use allod_text::account::{self, Account};
+use allod_text::{
+    account::{self, Account},
+    vocabulary::{is_currency_code, is_known_currency, parse_measure},
+};
+use rust_decimal::Decimal;
 
 use super::{
     debts::Joins,
-    document::{Confirmations, Document, DocumentOrigin, OTHER, PAID_BY_HAND},
+    document::{Confirmations, Document, DocumentOrigin, OTHER, PAID_BY_HAND, parse_amount},
     earlier_answers::EarlierAnswers,
-    listing::ListedDocument,
+    listing::{ListedDocument, load_listing},
+    readings::{self, Answer},
 };
-use crate::companies::stored_record;
+use crate::{companies::stored_record, excerpt};
 
 /// Writes the corrected values in one step. An empty value removes its field.
 pub async fn correct_values(
     api: &Api,
     document: &Document,
-    correction: CorrectDocument,
+    mut correction: CorrectDocument,
 ) -> Reply<()> {
     let record = document.record_path();
+    complete(&mut correction, document);
     let mut values = Vec::new();
     let mut emptied = Vec::new();
     for (name, text) in &correction.values {
@@ -35,8 +43,9 @@ pub async fn correct_values(
         let (name, value_type) = known
             .ok_or_else(|| bad_parameter("values", "names something that can't be corrected"))?;
         let text = match name {
-            "currency" => text.trim().to_uppercase(),
-            "iban" => read_typed_accounts(text),
+            _ if text.trim().is_empty() => String::new(),
+            "currency" => read_typed_currency(text)?,
+            "iban" => read_typed_accounts(text, document)?,
             _ => text.trim().to_owned(),
         };
         if name == "category" && !DOCUMENT_CATEGORIES.contains(&text.as_str()) {
@@ -75,6 +84,10 @@ pub async fn correct_values(
         remove_field(api, &record, "direct_debit").await?;
     }
 
+    // A crash in between leaves the question open.
+    find_answer(&correction, document)
+        .store(api, document)
+        .await?;
     stored_record::set_fields(api, &record, values).await?;
     for name in emptied {
         remove_field(api, &record, name).await?;
@@ -82,17 +95,114 @@ pub async fn correct_values(
     Ok(())
 }
 
+/// Adds to a correction what follows from it. A new total keeps what was paid in advance, and a yes
+/// to the rest keeps an amount and a currency that are shown otherwise than they were read.
+fn complete(correction: &mut CorrectDocument, document: &Document) {
+    let values = &mut correction.values;
+    let total = values
+        .get("amount")
+        .and_then(|text| parse_amount(text.trim()));
+    if let Some(total) = total
+        && let Some(payable) = document.payable
+    {
+        let prepaid = document.amount.unwrap_or(payable) - payable;
+        let payable = if payable.is_zero() {
+            payable
+        } else {
+            total - prepaid
+        };
+        values
+            .entry("payable".to_owned())
+            .or_insert(payable.to_string());
+    }
+
+    if correction.rest_is_right && document.is_prose() {
+        if let Some(balance) = document.payable.or(document.amount) {
+            let field = document.balance_field().to_owned();
+            values.entry(field).or_insert(balance.to_string());
+        }
+        if document.has_currency_guess && !document.currency.is_empty() {
+            let currency = document.currency.clone();
+            values.entry("currency".to_owned()).or_insert(currency);
+        }
+    }
+}
+
+/// What a correction says about the other bills of the document's sender.
+fn find_answer(correction: &CorrectDocument, document: &Document) -> Answer {
+    let typed = |name: &str| correction.values.get(name).map(|text| text.trim());
+    let is_swapped = document.other_days.as_ref().is_some_and(|other| {
+        let is_other = |name, day, shown| {
+            let typed = typed(name).and_then(|text| text.parse().ok());
+            typed.is_some() && typed == day && typed != shown
+        };
+        is_other("date", other.date, document.date) || is_other("due", other.due, document.due)
+    });
+
+    let mut answer = Answer {
+        amount: typed(document.balance_field()).and_then(parse_amount),
+        is_month_first: is_swapped.then(|| !readings::is_month_first(document)),
+        ..Answer::default()
+    };
+    if document.has_currency_guess {
+        answer.currency = typed("currency").and_then(|text| read_typed_currency(text).ok());
+    }
+    // Otherwise it is an exception for this bill.
+    if document.open_values.contains(&OpenValue::DirectDebit) {
+        answer.is_direct_debit = typed("direct_debit").and_then(|text| text.parse().ok());
+    }
+
+    if correction.rest_is_right && typed("category") != Some(OTHER) {
+        answer.or(Answer::as_read(document))
+    } else {
+        answer
+    }
+}
+
+/// Reads the code of a currency, or a sign that only one has.
+pub(super) fn read_typed_currency(text: &str) -> Reply<String> {
+    let text = text.trim();
+    let code = text.to_uppercase();
+    let of_sign = parse_measure(text).filter(|code| is_currency_code(code));
+    match of_sign {
+        _ if is_known_currency(&code) => Ok(code),
+        Some(code) if !text.is_ascii() => Ok(code.to_owned()),
+        _ => Err(NodeRefusal::NotACurrency {
+            text: excerpt(text),
+        }
+        .into()),
+    }
+}
+
 /// Writes the accounts that the person typed as a list. A comma may also stand inside one, as in
 /// "Sort code 20-45-77, account 41928365".
-fn read_typed_accounts(text: &str) -> String {
-    let is_list = text.split(',').all(|part| Account::parse(part).is_some());
+fn read_typed_accounts(text: &str, document: &Document) -> Reply<String> {
     let found = account::find(text);
-    let list = if is_list || found.is_empty() {
-        account::join(account::split(text))
+    let is_list = text.split(',').all(|part| Account::parse(part).is_some());
+    let accounts = if is_list || found.is_empty() {
+        account::split(text).collect()
     } else {
-        account::join(found)
+        found
     };
-    list.unwrap_or_default()
+
+    // An account in an unknown form can't be checked, so only its bill can state one.
+    let is_checked = |account: &Account| {
+        account.has_known_form() || document.accounts().any(|stated| stated == *account)
+    };
+    let has_wrong_iban = text.split(',').any(|part| {
+        let part = part.trim().as_bytes();
+        matches!(
+            part,
+            [b'A'..=b'Z', b'A'..=b'Z', b'0'..=b'9', b'0'..=b'9', ..]
+        ) && !is_list
+    });
+    match account::join(accounts.iter().cloned()) {
+        Some(list) if accounts.iter().all(is_checked) && !has_wrong_iban => Ok(list),
+        _ => Err(NodeRefusal::NotAnAccount {
+            text: excerpt(text),
+        }
+        .into()),
+    }
 }
 
 /// Marks a bill as paid, by the `transaction` record `payment` if one is named. Of a bill with
@@ -104,15 +214,20 @@ pub async fn mark_paid(api: &Api, bill: &ListedDocument, payment: Option<String>
                 "transaction/{}",
                 payment.strip_prefix("transaction/").unwrap_or(&payment)
             );
-            let path = parse_record_path(&record)?.to_string();
-            let amount = with_index(api, move |index| index.field_text(&path, "amount")).await?;
-            amount.ok_or(Refusal::NoRecord {
-                record: record.clone(),
-            })?;
-            if bill.is_offered_as_part(&record) {
-                let entry = Confirmations::part_payment(&bill.document.id, &record);
-                let accept = move |row: &mut Confirmations| row.confirmed.extend([entry]);
-                return api.change_row(accept).await.map(drop);
+            let is_whole = pays_whole(api, bill, &record).await?;
+            let ids = Vec::from_iter(bill.documents.iter().map(|document| document.id.clone()));
+            let part = Confirmations::part_payment(&bill.document.id, &record);
+            let accept = move |row: &mut Confirmations| {
+                let is_taken_back =
+                    |(id, denied): &(String, String)| ids.contains(id) && *denied == part.1;
+                row.not_paid_by.retain(|entry| !is_taken_back(entry));
+                if !is_whole {
+                    row.confirmed.insert(part);
+                }
+            };
+            api.change_row(accept).await?;
+            if !is_whole {
+                return Ok(());
             }
             record
         }
@@ -129,6 +244,44 @@ pub async fn mark_paid(api: &Api, bill: &ListedDocument, payment: Option<String>
         vec![("paid_by", Value::text(payment))],
     )
     .await
+}
+
+/// Whether the payment with this `transaction` record pays all that is left of a bill, after what
+/// the person has named of it for other bills. It is refused if those take all of it.
+async fn pays_whole(api: &Api, bill: &ListedDocument, record: &str) -> Reply<bool> {
+    let path = parse_record_path(record)?.to_string();
+    let [amount, currency] = with_index(api, move |index| {
+        ["amount", "currency"].map(|field| index.field_text(&path, field))
+    })
+    .await?;
+    let amount = amount.ok_or_else(|| Refusal::NoRecord {
+        record: record.to_owned(),
+    })?;
+
+    let json = &bill.json;
+    let spent = -parse_amount(&amount).unwrap_or_default();
+    let is_comparable = currency.is_none() || json.currency.is_none() || currency == json.currency;
+    if spent <= Decimal::ZERO || !is_comparable {
+        return Ok(true);
+    }
+
+    let listing = load_listing(api).await?;
+    let others = listing.documents.iter();
+    let others = others.filter(|other| other.document.id != bill.document.id);
+    let named = others.flat_map(|other| &other.named_payments);
+    let taken = named.filter(|(other, _)| other == record).map(|(_, it)| it);
+    let free = spent - taken.sum::<Decimal>();
+    if free <= Decimal::ZERO {
+        return Err(NodeRefusal::PaymentUsedUp {}.into());
+    }
+
+    let is_counted = json.payments.iter().any(|payment| payment.record == record);
+    if json.state == BillState::Paid {
+        return Ok(is_counted || json.payments.is_empty());
+    }
+    let open = [&json.left, &json.later].into_iter().flatten();
+    let open: Decimal = open.filter_map(|text| parse_amount(text)).sum();
+    Ok(!is_counted && free >= open)
 }
 
 async fn mark_due_instalments(api: &Api, bill: &ListedDocument) -> Reply<()> {

@@ -16,15 +16,15 @@ use jiff::Timestamp;
 use rust_decimal::Decimal;
 
 use crate::{
-    bills::document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, KnownCompany},
+    bills::document::{
+        Confirmations, Document, DocumentOrigin, KnownCompany, SenderAnswer, words_of,
+    },
     companies::{
         register::{CompanyEntry, Register},
-        sender_answers::{SenderAnswer, SenderAnswers},
+        sender_answers::SenderAnswers,
     },
 };
 
-/// A company's name is looked for in this many words.
-const NAME_WORDS_MAX: usize = 6;
 /// The fewest characters of a company's name that count as a part of a longer name.
 const PART_MIN: usize = 3;
 /// The fewest letters of a private address that count as a name. Many people share a shorter one.
@@ -32,104 +32,26 @@ const MAILBOX_MIN: usize = 8;
 /// Many prices end with these cents, so two bills may have such an amount by chance.
 const COMMON_CENTS: [i64; 5] = [0, 50, 90, 95, 99];
 
-impl Document {
-    pub fn sender_kind(&self) -> SenderKind {
-        match &self.origin {
-            DocumentOrigin::Mail(sender) if is_shared_sender(sender) => SenderKind::Service,
-            DocumentOrigin::Mail(_) => SenderKind::Mail,
-            DocumentOrigin::Unconfirmed => SenderKind::UnconfirmedMail,
-            DocumentOrigin::Shop(_) => SenderKind::Connected,
-            DocumentOrigin::Typed | DocumentOrigin::File | DocumentOrigin::Collected => {
-                SenderKind::File
-            }
-        }
+/// A document's company, or else its printed seller.
+fn given_name(document: &Document) -> &str {
+    if document.company.is_empty() {
+        &document.author
+    } else {
+        &document.company
     }
+}
 
-    /// Whether nobody else can send a document as its sender.
-    pub fn has_proven_sender(&self) -> bool {
-        self.sender_kind().is_proven()
-    }
+fn file_under(document: &mut Document, entry: &CompanyEntry) {
+    document.company.clone_from(&entry.name);
+    document.company_id = entry.id();
+    document.is_company_listed = entry.is_listed;
+}
 
-    /// Whether the person said that it is a scam.
-    pub fn is_scam(&self) -> bool {
-        let answer = self.identity.answer.as_ref();
-        answer.is_some_and(|answer| answer.is_scam)
-    }
-
-    /// What an answer about its sender holds for. A name that anybody can take holds only together
-    /// with a bank account, and otherwise for this document alone.
-    pub fn sender_key(&self) -> String {
-        let accounts = &self.account_list;
-        // A forger gains nothing by a bill that is paid to the real account, or collected. His
-        // credit note would hide a real bill, whatever account it names.
-        if let Some(claim) = self.claim_key()
-            && self.category != CREDIT_NOTE
-            && (!accounts.is_empty() || self.is_direct_debit)
-        {
-            return format!("{claim} {accounts}");
-        }
-
-        match &self.origin {
-            DocumentOrigin::Mail(sender) if !is_shared_sender(sender) => format!("mail {sender}"),
-            DocumentOrigin::Shop(shop) => format!("shop {shop}"),
-            DocumentOrigin::Mail(sender) if !accounts.is_empty() => {
-                format!("mail {sender} {accounts}")
-            }
-            DocumentOrigin::File if !accounts.is_empty() => {
-                format!("file {} {accounts}", short_name_key(&self.author))
-            }
-            _ => self.document_key(),
-        }
-    }
-
-    /// What all saved mail with one `From` line has in common. It proves nothing.
-    pub fn claim_key(&self) -> Option<String> {
-        Some(format!("saved {}", self.claimed_sender()?))
-    }
-
-    /// The sender key that covers this document alone.
-    pub fn document_key(&self) -> String {
-        format!("document {}", self.id)
-    }
-
-    /// The key by which a yes to a user of a service, or to saved mail, vouches for this very
-    /// document. Anybody can send a later one under that name and with that account.
-    pub fn vouching_key(&self) -> Option<String> {
-        let is_shared = self.sender_kind() == SenderKind::Service && !self.account_list.is_empty();
-        let is_forgeable = is_shared || self.claimed_sender().is_some();
-        is_forgeable.then(|| format!("vouched {}", self.id))
-    }
-
-    /// The seller that it prints. A guessed one can be any line of the bill, so it counts only if
-    /// it is a file's, or has a word of its sender's address.
-    pub fn printed_seller(&self) -> Option<&str> {
-        let is_in_address = |sender: &str| {
-            let address = spelling_key(first_label(sender));
-            let is_in_name = spelling_key(&self.author).contains(&address);
-            is_in_name
-                || words_of(&self.author)
-                    .iter()
-                    .any(|word| word.len() > PART_MIN && address.contains(&spelling_key(word)))
-        };
-        let is_sure = !self.is_guessed("author")
-            || self.sender_kind() == SenderKind::File
-            || self.mail_sender().is_some_and(is_in_address);
-        (is_sure && !name_key(&self.author).is_empty()).then_some(self.author.as_str())
-    }
-
-    /// Its company's name, or else its printed seller.
-    fn given_name(&self) -> &str {
-        if self.company.is_empty() {
-            &self.author
-        } else {
-            &self.company
-        }
-    }
-
-    fn file_under(&mut self, entry: &CompanyEntry) {
-        self.company.clone_from(&entry.name);
-        self.company_id = entry.id();
-        self.is_company_listed = entry.is_listed;
+fn known_company(entry: &CompanyEntry) -> KnownCompany {
+    KnownCompany {
+        id: entry.id(),
+        name: entry.name.clone(),
+        domain: entry.listed_domain().map(str::to_owned),
     }
 }
 
@@ -291,7 +213,7 @@ fn mailbox_key(document: &Document) -> Option<String> {
 
 /// Files a document under the register's entry of its sender, or else under that of its name.
 fn file_by_sender_or_name(document: &mut Document, register: &Register) {
-    let name = document.given_name().to_owned();
+    let name = given_name(document).to_owned();
     let sender = document.mail_sender();
     let own_entry = sender.and_then(|sender| register.find_by_sender(sender));
     let imitated = sender.and_then(|sender| register.find_imitated_by(sender));
@@ -308,7 +230,7 @@ fn file_by_sender_or_name(document: &mut Document, register: &Register) {
         merged_into.or(imitated).or(own_entry)
     };
     if let Some(entry) = by_sender.or_else(|| find_by_name(register, &name)) {
-        document.file_under(entry);
+        file_under(document, entry);
     } else if !name_key(&name).is_empty() {
         document.company_id = format!("{ID_PREFIX}{}", short_name_key(&name));
     }
@@ -339,7 +261,7 @@ fn apply_answer(document: &mut Document, answer: &Arc<SenderAnswer>, register: &
     if let Some(entry) = key.and_then(|key| register.find_payee(key)) {
         document.identity.is_joined_peer = true;
         if !document.is_company_typed {
-            document.file_under(entry);
+            file_under(document, entry);
         }
     }
 }
@@ -366,7 +288,7 @@ impl KnownNames<'_> {
 
         let company = KnownCompany {
             id: document.company_id.clone(),
-            name: document.given_name().to_owned(),
+            name: given_name(document).to_owned(),
             domain: None,
         };
         let printed = document.printed_seller().unwrap_or_default();
@@ -420,7 +342,7 @@ impl KnownNames<'_> {
         }
 
         let filed = self.register.find_payee(&document.company_id);
-        let filed = filed.filter(|entry| entry.is_known()).map(KnownCompany::of);
+        let filed = filed.filter(|entry| entry.is_known()).map(known_company);
         // A service writes under its own name for all of its users.
         let is_by_service = document.sender_kind() == SenderKind::Service;
         if filed.is_some() && (!is_by_service || document.is_company_typed) {
@@ -466,7 +388,7 @@ impl KnownNames<'_> {
             return None;
         }
         match self.register.find_known(key) {
-            Some(entry) => Some(KnownCompany::of(entry)),
+            Some(entry) => Some(known_company(entry)),
             None => self.confirmed_names.get(&spelling_key(key)).cloned(),
         }
     }
@@ -499,7 +421,7 @@ impl KnownNames<'_> {
     fn find_debiting(&self, name: &str) -> Option<KnownCompany> {
         let mut entries = self.debiting.get(telling_words(name).first()?)?.iter();
         let entry = entries.find(|entry| is_form_of(name, &entry.name))?;
-        Some(KnownCompany::of(entry))
+        Some(known_company(entry))
     }
 
     /// Finds a company by another spelling of its name in the list of brands.
@@ -575,15 +497,6 @@ fn telling_amount(document: &Document) -> Option<Decimal> {
 fn telling_words(name: &str) -> Vec<String> {
     let words = words_of(name).into_iter().filter(|word| !is_filler(word));
     words.map(|word| spelling_key(&word)).collect()
-}
-
-/// The keys of the first words of a name, as they look.
-pub fn words_of(name: &str) -> Vec<String> {
-    name.split(|letter: char| !letter.is_alphanumeric())
-        .filter(|word| !word.is_empty())
-        .take(NAME_WORDS_MAX)
-        .map(|word| name_key(&word.chars().map(to_latin).collect::<String>()))
-        .collect_vec()
 }
 
 #[cfg(test)]

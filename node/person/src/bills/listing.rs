@@ -12,13 +12,15 @@ use std::{
 };
 
 use allod_api::{
-    BillWarning, DOCUMENT_KIND, Day, DocumentJson, INVOICE_KIND, WAITING_DOCUMENT_KIND,
+    BillWarning, DOCUMENT_KIND, Day, DocumentJson, INVOICE_KIND, OpenValue, Standing,
+    WAITING_DOCUMENT_KIND,
 };
 use allod_app::{
     books::books,
     index::with_index,
     server::{Api, Reply},
 };
+use allod_core::country;
 use allod_finance::{payee, row::Row};
 use allod_protocol::{
     model::refusal::Refusal,
@@ -32,12 +34,14 @@ use rust_decimal::Decimal;
 use tokio::sync::Mutex;
 
 use super::{
-    debts::{self, Joins},
+    debts::{self, Debt, Joins},
     document::{Confirmations, Document, DocumentOrigin, PAID_BY_HAND},
     earlier_answers::EarlierAnswers,
-    fraud_warnings, identity,
+    fraud_warnings::{self, Assessment},
+    identity,
     payment_history::{self, Statements},
-    transfer,
+    payment_matching::{Evidence, Ledger},
+    readings, transfer,
     views::{self, StateContext},
 };
 use crate::{
@@ -48,8 +52,8 @@ use crate::{
 
 /// The fewest characters of an id that name a document.
 const ID_MIN: usize = 4;
-/// The kinds of records that a listing reads. It also reads the person's own IBAN, but a change of
-/// that drops the books, and the listing with them.
+/// The kinds of records that a listing reads. It also reads the person's own IBAN and country, but a
+/// change of those drops the books, and the listing with them.
 const SOURCE_KINDS: [&str; 4] = [
     DOCUMENT_KIND,
     WAITING_DOCUMENT_KIND,
@@ -69,6 +73,8 @@ pub struct ListedDocument {
     pub is_trusted: bool,
     /// The names of the collected statements that have a payment for it, and are not accepted.
     pub awaited_statements: Vec<String>,
+    /// The `transaction` records that the person named for it, each with how much it takes of them.
+    pub named_payments: Vec<(String, Decimal)>,
 }
 
 impl ListedDocument {
@@ -104,9 +110,11 @@ impl ListedDocument {
         }
     }
 
-    /// Whether this `transaction` record is offered for it, and is less than what is left to pay.
-    pub fn is_offered_as_part(&self, record: &str) -> bool {
-        self.json.payment_is_part && self.json.paid_by.as_deref() == Some(record)
+    /// Whether its sender is confirmed, and it waits for the answer how that sender's bills are to
+    /// be read.
+    pub fn asks_terms(&self) -> bool {
+        let mut open = self.json.reading.iter().flat_map(|reading| &reading.open);
+        self.json.standing == Standing::Confirmed && open.any(|value| *value != OpenValue::Amount)
     }
 
     /// Those of its documents that are from its confirmed sender. A suspect bill has none.
@@ -249,20 +257,29 @@ async fn build_listing(
         let statements = Statements::new(&all_books, &accepted, index);
         // A bill that is paid by direct debit prints the user's own account.
         let own_accounts = statements.own_accounts(index);
+        let country = index
+            .field_text("contact/me", "country")
+            .unwrap_or_default();
+        let country = country::find_code(&country)
+            .unwrap_or_default()
+            .to_uppercase();
         for document in &mut documents {
+            readings::apply_answers(document, &confirmations, &country);
             let other_accounts = document
                 .accounts()
                 .filter(|account| !own_accounts.iter().any(|own| account.is_named_by(own)));
             document.account_list = account::join(other_accounts).unwrap_or_default();
             if document.paid_by.is_empty() && earlier_answers.is_paid(document) {
                 document.paid_by = PAID_BY_HAND.to_owned();
+                document.is_paid_earlier = true;
             }
         }
 
         identity::identify(&mut documents, &register, sources.answers(), &confirmations);
 
         let debts = debts::group_into_debts(documents, &joins);
-        let history = payment_history::build_history(&debts, &statements, &register, index);
+        let history =
+            payment_history::build_history(&debts, &statements, &register, &confirmations, index);
         let verdicts = fraud_warnings::assess_debts(&debts, &history, &confirmations);
         let is_doubtful = verdicts.iter().map(|verdict| {
             !verdict.is_trusted
@@ -280,15 +297,7 @@ async fn build_listing(
             .iter()
             .map(|verdict| verdict.sender.account_to_pay.clone())
             .collect_vec();
-        let mut listed = izip!(debts, verdicts)
-            .map(|(debt, verdict)| ListedDocument {
-                json: views::describe_debt(&debt, &verdict, &context),
-                is_trusted: verdict.is_trusted,
-                awaited_statements: verdict.ledger.awaited_statements(),
-                document: debt.bill,
-                documents: debt.documents,
-            })
-            .collect_vec();
+        let mut listed = describe_all(debts, &verdicts, &context);
         doubts::mark(&mut listed, &suggestions);
         for (bill, account) in listed.iter_mut().zip(accounts_to_pay) {
             if let Some(account) = account {
@@ -315,6 +324,43 @@ async fn build_listing(
         }
     });
     listing.await
+}
+
+/// Describes each debt, with the question about what nothing confirms. `verdicts` are in the order
+/// of `debts`.
+pub(super) fn describe_all(
+    debts: Vec<Debt>,
+    verdicts: &[Assessment<'_>],
+    context: &StateContext<'_>,
+) -> Vec<ListedDocument> {
+    let ledgers = verdicts.iter().map(|verdict| &verdict.ledger).collect_vec();
+    let paid_labels = readings::find_paid_labels(&debts, &ledgers);
+    let describe = |(debt, verdict): (Debt, &Assessment<'_>)| {
+        let mut listed = ListedDocument {
+            json: views::describe_debt(&debt, verdict, context),
+            is_trusted: verdict.is_trusted,
+            awaited_statements: verdict.ledger.awaited_statements(),
+            named_payments: list_named_payments(&debt, &verdict.ledger),
+            document: debt.bill,
+            documents: debt.documents,
+        };
+        readings::ask(&mut listed, &verdict.ledger, &paid_labels);
+        listed
+    };
+    izip!(debts, verdicts).map(describe).collect()
+}
+
+fn list_named_payments(debt: &Debt, ledger: &Ledger<'_>) -> Vec<(String, Decimal)> {
+    let mut named = Vec::new();
+    for (settlement, counted) in &ledger.payments {
+        let taken = match settlement.evidence {
+            Evidence::Person => debt.marked_paid.unwrap_or_default(),
+            Evidence::Part => *counted,
+            _ => continue,
+        };
+        named.push((settlement.transaction.record.clone(), taken));
+    }
+    named
 }
 
 /// Reads all documents from the index.

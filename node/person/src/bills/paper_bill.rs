@@ -18,6 +18,7 @@ use allod_protocol::model::value::{Scalar, Type, Value};
 use rust_decimal::Decimal;
 
 use super::{
+    corrections::read_typed_currency,
     document::{BILL, CREDIT_NOTE},
     listing,
 };
@@ -79,10 +80,7 @@ fn parse_values(request: &AddPaperBill, usual_currency: &str) -> Reply<Vec<(&'st
     let amount = parse_amount(&request.amount)
         .ok_or_else(|| bad_parameter("amount", "must be above zero, with two decimals at most"))?;
     let currency = request.currency.as_deref().unwrap_or(usual_currency);
-    let currency = currency.trim().to_uppercase();
-    if currency.len() != 3 || !currency.bytes().all(|letter| letter.is_ascii_uppercase()) {
-        return Err(bad_parameter("currency", "must be a code such as EUR"));
-    }
+    let currency = read_typed_currency(currency)?;
 
     let mut fields = vec![
         ("category", Value::text(BILL)),

@@ -4,7 +4,7 @@
 //! the person accepts it, and its payments are only suggested.
 
 use std::{
-    collections::{BTreeSet, HashMap, HashSet},
+    collections::{HashMap, HashSet},
     sync::Arc,
 };
 
@@ -21,9 +21,10 @@ use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
+pub use super::transaction::PaymentHistory;
 use super::{
     debts::Debt,
-    document::{DocumentOrigin, OTHER},
+    document::{Confirmations, DocumentOrigin, OTHER},
     transaction::Transaction,
 };
 use crate::collected_statements::AcceptedStatements;
@@ -52,21 +53,6 @@ const RECURRING_LABELS: [&str; 11] = [
     " vir permanent ",
     " virement permanent ",
 ];
-
-/// The part of the person's payments that matters for bills.
-#[derive(Default)]
-pub struct PaymentHistory {
-    /// The id of each company that was paid, with the accounts that the money went to.
-    pub companies: HashMap<String, BTreeSet<Account>>,
-    /// The ids of the companies that collect their money by direct debit.
-    pub debiting_companies: HashSet<String>,
-    /// Each account that was paid.
-    pub accounts: HashSet<Account>,
-    /// The senders that are the listed domain of a brand that was paid.
-    pub brands: HashSet<String>,
-    /// The payments and refunds that may belong to a bill.
-    pub transactions: Vec<Transaction>,
-}
 
 /// A text of a payment's record, made [`compact_reference`]. It is empty if the record has none.
 fn compact_text(index: &Index, record: &str, field: &str) -> String {
@@ -192,6 +178,7 @@ pub fn build_history(
     debts: &[Debt],
     statements: &Statements<'_>,
     register: &Register,
+    confirmations: &Confirmations,
     index: &Index,
 ) -> PaymentHistory {
     let books = statements.books;
@@ -230,7 +217,9 @@ pub fn build_history(
     let mut amounts: HashSet<Decimal> = debts.iter().flat_map(Debt::settling_amounts).collect();
     amounts.extend(instalments.map(|(_, amount)| *amount));
     let marked_payments: HashSet<&str> = documents()
-        .filter_map(|document| document.paid_by.strip_prefix(PAYMENT_PREFIX))
+        .map(|document| document.paid_by.as_str())
+        .chain(confirmations.part_payments().map(|(_, record)| record))
+        .filter_map(|record| record.strip_prefix(PAYMENT_PREFIX))
         .collect();
     let numbers: HashSet<String> = debts
         .iter()
@@ -267,9 +256,8 @@ pub fn build_history(
         let company_id = company_id_cache
             .entry(payment.payee_name())
             .or_insert_with(|| company_id_of(payment.payee_name()).unwrap_or_default());
-        let quotes = texts
-            .0
-            .get(&payment.record)
+        let text = texts.0.get(&payment.record);
+        let quotes = text
             .map(|text| find_quoted_numbers(text, &numbers))
             .unwrap_or_default();
         let is_to_billing_company =
@@ -282,6 +270,7 @@ pub fn build_history(
         {
             history.transactions.push(Transaction {
                 quoted_numbers: quotes,
+                text: text.cloned().unwrap_or_default(),
                 company_id: company_id.clone(),
                 collected_from: statements.awaited_file(payment, index),
                 ..to_transaction(payment, sign, index)

@@ -72,7 +72,9 @@ async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<Documen
                     .received_on()
                     .is_some_and(|day| days_between(day, today) <= new_for_days)
             });
-            let is_open = json.waiting || matches!(json.state, BillState::Due | BillState::Credit);
+            let is_open = json.waiting
+                || json.is_guessed("paid_by")
+                || matches!(json.state, BillState::Due | BillState::Credit);
             if only_due {
                 let is_credit = json.left.as_ref().is_some_and(|left| left.starts_with('-'));
                 matches!(json.state, BillState::Due | BillState::Earlier) && !is_credit
@@ -145,6 +147,7 @@ async fn describe_with_text(api: &Api, id: &str) -> Reply<DocumentJson> {
     Ok(DocumentJson {
         text,
         part_of: Some(json.document),
+        reading: json.reading.filter(|it| it.document == named.record_path()),
         warnings: json.warnings,
         standing: json.standing,
         sender_id: json.sender_id,
@@ -157,7 +160,10 @@ async fn describe_with_text(api: &Api, id: &str) -> Reply<DocumentJson> {
 }
 
 async fn correct_document(api: Api, request: CorrectDocument) -> Reply<DocumentJson> {
-    let (_, document) = listing::find_document(&api, &request.id).await?;
+    let (bill, mut document) = listing::find_document(&api, &request.id).await?;
+    if document.id == bill.document.id {
+        document.open_values = bill.document.open_values;
+    }
     corrections::correct_values(&api, &document, request).await?;
     describe_with_text(&api, &document.id).await
 }

@@ -7,8 +7,8 @@ use std::{
 
 use allod_api::{
     ACCOUNT_SEPARATOR, AnswerSender, BillState, BillWarning, ConfirmHarmlessSenders, DocumentJson,
-    Items, ListSenders, OddBillJson, SenderJson, SenderKind, ShowSender, Standing, Subtype,
-    UndoSenderAnswer, invoice::format_with_cents, is_shared_sender,
+    Items, ListSenders, OddBillJson, OpenValue, SenderJson, SenderKind, ShowSender, Standing,
+    Subtype, UndoSenderAnswer, invoice::format_with_cents, is_shared_sender,
 };
 use allod_app::server::{Api, Reply, Routes, bad_parameter};
 use allod_protocol::model::refusal::Refusal;
@@ -17,17 +17,19 @@ use itertools::Itertools;
 use rust_decimal::Decimal;
 
 use super::{
+    corrections::read_typed_currency,
     debts::{asked_by, is_follow_up},
-    document::{Confirmations, Document, DocumentOrigin, parse_amount},
+    document::{Confirmations, Document, DocumentOrigin, parse_amount, words_of},
     fraud_warnings::find_first,
-    identity::{accepted_key, words_of},
+    identity::accepted_key,
     listing::{self, ListedDocument, Listing},
     owed,
+    readings::{self, Answer},
 };
 use crate::{
     companies::{
         register::{CompanyEntry, Register, RegisterSources},
-        sender_answers::{SenderAnswer, digest},
+        sender_answers::{SenderAnswer, digest, remove_answer, store_answer},
         stored_record::{lock_register, validate_name},
     },
     excerpt, non_empty,
@@ -182,7 +184,15 @@ impl<'d> Sender<'d> {
         let payments = bills.iter().filter_map(|bill| find_payee(bill, register));
         let payments = payments.filter(|payee| Some(payee.id()) == suggestion.id);
 
+        let with_open = |value| {
+            let mut documents = bills.iter().map(|bill| &bill.document);
+            documents.find(|document| document.open_values.contains(&value))
+        };
         let mut json = SenderJson {
+            asks_terms: bills.iter().any(|bill| bill.asks_terms()),
+            currency: with_open(OpenValue::Currency).and_then(|it| non_empty(&it.currency)),
+            month_first: with_open(OpenValue::DayOrder).map(readings::is_month_first),
+            direct_debit_guessed: first.document.is_prose() && first.json.is_bill_or_credit(),
             id: id.to_owned(),
             version: String::new(),
             kind,
@@ -269,7 +279,24 @@ impl<'d> Sender<'d> {
                 || bill.json.state == BillState::Paid && bill.json.marked_paid;
             is_notice || bill.json.is_bill_or_credit() && !is_past
         };
-        self.json.standing == Standing::Unanswered && self.bills.iter().any(matters)
+        self.json.is_open() && self.bills.iter().any(matters)
+    }
+
+    /// Stores how its bills are to be read: as the person says, or else as the question showed.
+    async fn confirm_terms(&self, api: &Api, mut said: Answer) -> Reply<()> {
+        let Some(first) = self.bills.first() else {
+            return Ok(());
+        };
+        if self.json.is_open() {
+            let way_to_pay = Answer::as_read(&first.document).is_direct_debit;
+            said = said.or(Answer {
+                amount: None,
+                currency: self.json.currency.clone(),
+                is_month_first: self.json.month_first,
+                is_direct_debit: way_to_pay,
+            });
+        }
+        said.store(api, &first.document).await
     }
 
     /// Its address or its peer, as the register knows it. A service's own domain is everybody's.
@@ -395,9 +422,9 @@ impl<'d> Sender<'d> {
 
     /// Stores an answer in place of the one that it has.
     async fn replace_answer(&self, api: &Api, answer: &SenderAnswer) -> Reply<()> {
-        answer.store(api).await?;
+        store_answer(api, answer).await?;
         match &self.answer {
-            Some(former) if former.id != answer.id => former.remove(api).await,
+            Some(former) if former.id != answer.id => remove_answer(api, former).await,
             _ => Ok(()),
         }
     }
@@ -409,6 +436,7 @@ impl<'d> Sender<'d> {
             for document in own_documents(bill).chain([&bill.document]) {
                 keys.insert(accepted_key(&document.sender_key()));
                 keys.insert(accepted_key(&document.document_key()));
+                keys.extend(readings::keys_of(document));
             }
         }
         keys
@@ -425,7 +453,7 @@ impl<'d> Sender<'d> {
         }
 
         match &self.answer {
-            Some(answer) => answer.remove(api).await,
+            Some(answer) => remove_answer(api, answer).await,
             None => Ok(()),
         }
     }
@@ -788,8 +816,22 @@ async fn answer_sender(api: Api, request: AnswerSender) -> Reply<SenderJson> {
         let id = document.rsplit('/').next().unwrap_or_default();
         let answer = sender.scam_of_one(id);
         let answer = answer.ok_or_else(|| bad_parameter("document", "is not this sender’s"))?;
-        answer.store(&api).await?;
+        store_answer(&api, &answer).await?;
         return describe(&api, &answer.id).await;
+    }
+
+    if let Some(name) = &request.company {
+        validate_name(name, "name")?;
+    }
+    if !request.scam {
+        let currency = request.currency.as_deref().map(read_typed_currency);
+        let said = Answer {
+            amount: None,
+            currency: currency.transpose()?,
+            is_month_first: request.month_first,
+            is_direct_debit: request.direct_debit,
+        };
+        sender.confirm_terms(&api, said).await?;
     }
 
     let answer = match &request.company {
@@ -798,7 +840,12 @@ async fn answer_sender(api: Api, request: AnswerSender) -> Reply<SenderJson> {
             let name = validate_name(name, "name")?;
             sender.yes(&Target::named(&name, &senders.register), &sender.bills)
         }
-        None if sender.json.standing == Standing::Confirmed => return Ok(sender.json),
+        None if sender.json.standing == Standing::Confirmed => {
+            return Ok(SenderJson {
+                asks_terms: false,
+                ..sender.json
+            });
+        }
         None => sender.yes(&sender.suggestion, &sender.bills),
     };
     sender.replace_answer(&api, &answer).await?;
@@ -816,7 +863,7 @@ async fn confirm_harmless_senders(
     for sender in before.all() {
         if sender.json.harmless && seen.contains(&sender.json.version) {
             let answer = sender.yes(&sender.suggestion, &sender.bills);
-            answer.store(&api).await?;
+            store_answer(&api, &answer).await?;
             ids.insert(answer.id);
         }
     }
@@ -850,11 +897,14 @@ pub(super) async fn confirm_bill(
         return Ok(());
     };
     let _lock = lock_register(api).await;
+    Answer::as_read(&bill.document)
+        .store(api, &bill.document)
+        .await?;
     if bill.json.standing != Standing::Confirmed {
         let senders = Senders::load(api).await?;
         let sender = senders.find(id)?;
         sender.require_answerable()?;
-        sender.yes(&sender.suggestion, &[bill]).store(api).await?;
+        store_answer(api, &sender.yes(&sender.suggestion, &[bill])).await?;
     }
 
     // A demand that names no account is confirmed for this bill alone.
@@ -928,6 +978,7 @@ mod tests {
             document,
             is_trusted: false,
             awaited_statements: Vec::new(),
+            named_payments: Vec::new(),
         }
     }
 

@@ -321,7 +321,7 @@ fn a_payment_settles_one_bill_and_an_amount_alone_is_a_guess() {
     bills[1].paid_by = PAID_BY_HAND.to_owned();
     assert_eq!(
         settled(&bills, vec![debit(33, COMPANY, "")], &confirmations),
-        ["", "33", ""]
+        ["33?", "", ""]
     );
     confirmations
         .not_paid_by

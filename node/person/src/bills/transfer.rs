@@ -19,12 +19,18 @@ pub fn offer(bill: &Document, account: &Account, json: &DocumentJson) -> Option<
     }
 
     // A bank compares the payee's name with that of the account's holder.
-    let payee = bill.printed_seller().unwrap_or(json.name());
+    let is_first_account = bill.accounts().next().as_ref() == Some(account);
+    let payee = if is_first_account && !bill.payee.is_empty() {
+        &bill.payee
+    } else {
+        bill.printed_seller().unwrap_or(json.name())
+    };
+    let bic = if is_first_account { &bill.bic } else { "" };
     let reference = if bill.payment_reference.is_empty() {
         &bill.reference
     } else {
         &bill.payment_reference
     };
     let left = json.left.as_deref()?;
-    TransferJson::new(payee, account, reference, left, &bill.currency)
+    TransferJson::new(payee, account, bic, reference, left, &bill.currency)
 }

@@ -73,13 +73,8 @@ pub fn describe_debt(
         .documents
         .iter()
         .any(|document| document.category == CREDIT_NOTE && document.is_guessed("amount"));
-    let amount_field = if bill.payable.is_some() {
-        "payable"
-    } else {
-        "amount"
-    };
     let is_left_guessed = has_guessed_credit
-        || guessed.iter().any(|name| name == amount_field)
+        || guessed.iter().any(|name| name == bill.balance_field())
         || !account.change_by_reminders(debt).is_zero();
     if is_left_guessed && left.is_some_and(|left| !left.is_zero()) {
         guessed.push("left".to_owned());

@@ -37,7 +37,7 @@ pub use self::entry::{CompanyEntry, undo_correction};
 use super::{
     payee_summary::PayeeSummary,
     peer_cache,
-    sender_answers::{SenderAnswer, SenderAnswers},
+    sender_answers::{SenderAnswer, SenderAnswers, read_answer},
     stored_record::StoredRecord,
 };
 use crate::collected_statements::believed_books;
@@ -82,7 +82,7 @@ impl CachedSources {
             if record.is_correction() {
                 continue;
             }
-            if let Some(answer) = SenderAnswer::from_record(&record) {
+            if let Some(answer) = read_answer(&record) {
                 answers.add(answer);
                 continue;
             }

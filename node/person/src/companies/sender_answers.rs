@@ -6,6 +6,7 @@
 use std::{collections::HashMap, sync::Arc};
 
 use allod_api::SenderKind;
+pub use allod_app::bills::document::SenderAnswer;
 use allod_app::server::{Api, Reply};
 use allod_protocol::model::value::{Scalar, Value};
 use data_encoding::HEXLOWER;
@@ -24,76 +25,44 @@ const KINDS: [(SenderKind, &str); 5] = [
     (SenderKind::File, "file"),
 ];
 
-/// What the person said about one sender.
-#[derive(Clone, Default)]
-pub struct SenderAnswer {
-    pub id: String,
-    pub is_scam: bool,
-    pub kind: SenderKind,
-    /// The sender as the person saw it. It is empty for a file or an unconfirmed mail.
-    pub address: String,
-    /// The [`digest`] of each sender key that it covers.
-    pub covers: Vec<String>,
-    /// The senders of mail that join the company or leave the register, or the peer's `c-` id.
-    pub members: Vec<String>,
-    /// The bank accounts that the person saw with the question.
-    pub accounts: Vec<String>,
-    /// The company's name. For a scam, it is the name that was used.
-    pub name: String,
-    /// The company's name keys. A scam has none.
-    pub company_keys: Vec<String>,
+/// Reads a `company` record, if it holds an answer.
+pub fn read_answer(record: &StoredRecord) -> Option<SenderAnswer> {
+    let id = record.path.strip_prefix(PATH_PREFIX)?;
+    let kind = record.text("came_by")?;
+    Some(SenderAnswer {
+        id: id.to_owned(),
+        is_scam: record.text("answer")? == "scam",
+        kind: KINDS.iter().find(|(_, word)| *word == kind)?.0,
+        address: record.text("from").unwrap_or_default(),
+        covers: record.texts("covers"),
+        members: record.texts("members"),
+        accounts: record.texts("accounts"),
+        name: record.text("called").unwrap_or_default(),
+        company_keys: record.texts("company_keys"),
+    })
 }
 
-impl SenderAnswer {
-    /// Reads a `company` record, if it holds an answer.
-    pub fn from_record(record: &StoredRecord) -> Option<Self> {
-        let id = record.path.strip_prefix(PATH_PREFIX)?;
-        let kind = record.text("came_by")?;
-        Some(Self {
-            id: id.to_owned(),
-            is_scam: record.text("answer")? == "scam",
-            kind: KINDS.iter().find(|(_, word)| *word == kind)?.0,
-            address: record.text("from").unwrap_or_default(),
-            covers: record.texts("covers"),
-            members: record.texts("members"),
-            accounts: record.texts("accounts"),
-            name: record.text("called").unwrap_or_default(),
-            company_keys: record.texts("company_keys"),
-        })
-    }
+/// Writes an answer in one step, over any answer with the same id.
+pub async fn store_answer(api: &Api, answer: &SenderAnswer) -> Reply<()> {
+    let list = |texts: &[String]| Value::List(texts.iter().cloned().map(Scalar::Text).collect());
+    let kind = KINDS.iter().find(|(kind, _)| *kind == answer.kind);
+    let verdict = if answer.is_scam { "scam" } else { "yes" };
+    let fields = vec![
+        ("answer", Value::text(verdict)),
+        ("came_by", Value::text(kind.map_or("", |(_, word)| *word))),
+        ("from", Value::text(&answer.address)),
+        ("covers", list(&answer.covers)),
+        ("members", list(&answer.members)),
+        ("accounts", list(&answer.accounts)),
+        ("called", Value::text(&answer.name)),
+        ("company_keys", list(&answer.company_keys)),
+    ];
+    set_fields(api, &format!("{PATH_PREFIX}{}", answer.id), fields).await
+}
 
-    /// The `c-` id of the peer that it calls a scam.
-    pub fn reported_peer(&self) -> Option<String> {
-        if self.is_scam && self.kind == SenderKind::Connected {
-            self.members.first().cloned()
-        } else {
-            None
-        }
-    }
-
-    /// Writes it in one step, over any answer with the same id.
-    pub async fn store(&self, api: &Api) -> Reply<()> {
-        let list =
-            |texts: &[String]| Value::List(texts.iter().cloned().map(Scalar::Text).collect());
-        let kind = KINDS.iter().find(|(kind, _)| *kind == self.kind);
-        let answer = if self.is_scam { "scam" } else { "yes" };
-        let fields = vec![
-            ("answer", Value::text(answer)),
-            ("came_by", Value::text(kind.map_or("", |(_, word)| *word))),
-            ("from", Value::text(&self.address)),
-            ("covers", list(&self.covers)),
-            ("members", list(&self.members)),
-            ("accounts", list(&self.accounts)),
-            ("called", Value::text(&self.name)),
-            ("company_keys", list(&self.company_keys)),
-        ];
-        set_fields(api, &format!("{PATH_PREFIX}{}", self.id), fields).await
-    }
-
-    /// Undoes it.
-    pub async fn remove(&self, api: &Api) -> Reply<()> {
-        remove_path(api, &format!("{PATH_PREFIX}{}", self.id)).await
-    }
+/// Undoes an answer.
+pub async fn remove_answer(api: &Api, answer: &SenderAnswer) -> Reply<()> {
+    remove_path(api, &format!("{PATH_PREFIX}{}", answer.id)).await
 }
 
 /// All answers, and what each covers.

@@ -14,7 +14,7 @@ use allod_protocol::{model::id::RelationshipId, record::SOURCE_TYPED};
 use memchr::memmem::Finder;
 use zeroize::{Zeroize, Zeroizing};
 
-use super::encoding::{EncodedRecord, as_str};
+use super::encoding::{EncodedRecord, Field, as_str};
 
 /// A record is found by walking its page, and removed by moving the rest of it. Both take about a
 /// microsecond.
@@ -113,7 +113,12 @@ impl Pages {
                 records.shrink_to_fit();
             }
 
-            refill_row(&mut row, record, &mut spare_cells);
+            refill_row(
+                &mut row,
+                record.id(),
+                record.accepted_fields(),
+                &mut spare_cells,
+            );
             if !row.cells.is_empty() {
                 visit(&row);
             }
@@ -131,11 +136,16 @@ fn id_prefix(id: &[u8]) -> u128 {
 
 /// Overwrites a row with a record. It reuses the row's cells and `spare_cells`, so that no cell
 /// costs an allocation.
-fn refill_row(row: &mut Row, record: EncodedRecord<'_>, spare_cells: &mut Vec<Cell>) {
+pub(super) fn refill_row<'r>(
+    row: &mut Row,
+    id: &[u8],
+    fields: impl Iterator<Item = Field<'r>>,
+    spare_cells: &mut Vec<Cell>,
+) {
     spare_cells.extend(row.cells.drain(..).rev());
-    overwrite(&mut row.id, record.id());
+    overwrite(&mut row.id, id);
 
-    for field in record.accepted_fields() {
+    for field in fields {
         if row.cells.is_empty() {
             overwrite(&mut row.source, field.source);
         }

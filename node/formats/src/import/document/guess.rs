@@ -251,7 +251,11 @@ impl<'r> LabelledRows<'r> {
             return None;
         }
 
-        let bill = self.to_content(Category::Bill, find_unlabelled_total(text)?, text.to_owned());
+        let bill = self.to_content(
+            Category::Bill,
+            find_unlabelled_total(text)?,
+            text.to_owned(),
+        );
         Some(DocumentContent {
             is_amount_confirmed: false,
             ..with_checked_amount(bill)
@@ -313,8 +317,8 @@ impl<'r> LabelledRows<'r> {
     /// one, or it lists the days on which money is collected.
     fn schedule_heading(&self, text: &str) -> Option<&Label<'r>> {
         let named = self.labels_with_role(Role::Schedule).next();
-        let lists_debits = collection::read(text) == Collection::Automatic
-            && self.instalments().len() > 1;
+        let lists_debits =
+            collection::read(text) == Collection::Automatic && self.instalments().len() > 1;
         if named.is_none() && lists_debits {
             self.heading()
         } else {
@@ -453,9 +457,7 @@ impl<'r> LabelledRows<'r> {
         let payable = self
             .remaining_amount(&text)
             .filter(|rest| *rest != total.amount && (!is_credit || *rest == Decimal::new(0, 0)));
-        let due = self
-            .labelled_due_dates()
-            .find(|due| Some(*due) >= date);
+        let due = self.labelled_due_dates().find(|due| Some(*due) >= date);
         let former = self.largest_amount(&[Role::Former]);
         let (accounts, asks_transfer) = transfer::find_accounts(&text);
 

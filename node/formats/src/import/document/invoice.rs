@@ -476,7 +476,9 @@ fn read_ubl(root: Tree<'_>) -> DocumentContent {
         iban: account::join(means.iter().copied().filter_map(read_ubl_account)),
         payee: non_empty_text(to_pay.child("Name"))
             .or_else(|| non_empty_text(root.child("PayeeParty").find("PartyName/Name"))),
-        bic: bank_codes.filter(|code| code.name == "ID").find_map(|code| iban::parse_bic(&code.text)),
+        bic: bank_codes
+            .filter(|code| code.name == "ID")
+            .find_map(|code| iban::parse_bic(&code.text)),
         payment_reference: means
             .iter()
             .find_map(|means| non_empty_text(means.child("PaymentID"))),
@@ -655,14 +657,22 @@ mod tests {
             [invoice.payee, invoice.iban, invoice.bic].map(Option::unwrap_or_default)
         };
         let factor = "<PayeeParty><PartyName><Name>Orvia</Name></PartyName></PayeeParty>";
-        let at = |bank| format!("<FinancialInstitutionBranch><ID>{bank}</ID></FinancialInstitutionBranch>");
+        let at = |bank| {
+            format!("<FinancialInstitutionBranch><ID>{bank}</ID></FinancialInstitutionBranch>")
+        };
 
         assert_eq!(
-            read_with(factor, &format!("<ID>CH9300762011623852957</ID>{}", at("POFICHBEXXX"))),
+            read_with(
+                factor,
+                &format!("<ID>CH9300762011623852957</ID>{}", at("POFICHBEXXX"))
+            ),
             ["Orvia", "CH9300762011623852957", "POFICHBEXXX"]
         );
         assert_eq!(
-            read_with(factor, &format!("<ID>50501055</ID><Name>Lund</Name>{}", at("SE:BANKGIRO"))),
+            read_with(
+                factor,
+                &format!("<ID>50501055</ID><Name>Lund</Name>{}", at("SE:BANKGIRO"))
+            ),
             ["Lund", "Bankgiro 50501055", ""]
         );
         assert_eq!(read_with("", "<ID>1503.44.90211</ID>")[1], "15034490211");

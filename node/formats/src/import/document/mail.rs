@@ -210,7 +210,9 @@ impl Unwrapped {
                 PartKind::Message(inner) if depth < DEPTH_MAX => {
                     self.open_mail(inner, Nesting::Enclosed, depth + 1);
                 }
-                _ if !media.ends_with("pkcs7-mime") || signed_content(&part.decoded()).is_some() => {
+                _ if !media.ends_with("pkcs7-mime")
+                    || signed_content(&part.decoded()).is_some() =>
+                {
                     let file = Attachment {
                         name,
                         is_enclosed,

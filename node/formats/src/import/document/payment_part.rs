@@ -123,7 +123,11 @@ impl PaymentPart {
     pub(super) fn merge(parts: &[Self]) -> Option<Self> {
         let requests = parts.iter().map(|part| (&part.account, part.amount));
         let fullest = parts.iter().max_by_key(|part| part.billing.len())?;
-        requests.dedup().at_most_one().is_ok().then(|| fullest.clone())
+        requests
+            .dedup()
+            .at_most_one()
+            .is_ok()
+            .then(|| fullest.clone())
     }
 
     /// Overwrites what was guessed about a bill with this part's facts.
@@ -157,7 +161,10 @@ impl PaymentPart {
     /// Takes the invoice's number, its date and its days to pay from the tags 10, 11 and 40.
     fn add_billing_to(&self, bill: &mut DocumentContent) {
         // A slash within a value is escaped.
-        let tags = self.billing.trim_start_matches("//S1/").replace("\\/", "\0");
+        let tags = self
+            .billing
+            .trim_start_matches("//S1/")
+            .replace("\\/", "\0");
         for (tag, value) in tags.split('/').tuples() {
             match tag {
                 "10" => bill.reference = Some(value.replace('\0', "/")),

@@ -75,9 +75,18 @@ pub(super) mod tests {
         let pieces = Vec::from_iter(file.chunks(100).flat_map(piece));
 
         let data = b"\x06\x09\x2A\x86\x48\x86\xF7\x0D\x01\x07\x01";
-        let content = open(0x30, &[&data[..], &open(0xA0, &open(0x24, &pieces))].concat());
-        let signed = open(0x30, &[&b"\x02\x01\x01\x31\x00"[..], &content, b"\x31\x00"].concat());
-        open(0x30, &[b"\x06\x09", SIGNED_DATA, &open(0xA0, &signed)].concat())
+        let content = open(
+            0x30,
+            &[&data[..], &open(0xA0, &open(0x24, &pieces))].concat(),
+        );
+        let signed = open(
+            0x30,
+            &[&b"\x02\x01\x01\x31\x00"[..], &content, b"\x31\x00"].concat(),
+        );
+        open(
+            0x30,
+            &[b"\x06\x09", SIGNED_DATA, &open(0xA0, &signed)].concat(),
+        )
     }
 
     #[test]

@@ -83,7 +83,10 @@ impl Sums {
         let rates = find_rates(text);
         let sizes = || entries.iter().map(|entry| entry.size).unique();
         let is_taxed = |(net, tax): &(i128, i128)| is_tax_of(*tax, *net, &rates);
-        let taxed = sizes().cartesian_product(sizes()).filter(is_taxed).collect();
+        let taxed = sizes()
+            .cartesian_product(sizes())
+            .filter(is_taxed)
+            .collect();
         Self {
             lines,
             entries,
@@ -141,7 +144,8 @@ impl Sums {
 
     fn confirms(&self, total: i128, instalments: &[i128]) -> bool {
         let positions = self.positions_of(total).collect_vec();
-        let is_repeated = |position: usize| position > 0 && self.entries[position - 1].size == total;
+        let is_repeated =
+            |position: usize| position > 0 && self.entries[position - 1].size == total;
         let is_result = |position: &usize| self.is_sum(*position) || is_repeated(*position);
         let is_alone = || {
             let mut entries = self.entries.iter();
@@ -165,14 +169,21 @@ impl Sums {
     fn is_sum(&self, position: usize) -> bool {
         let Entry { line, size, .. } = self.entries[position];
         let before = self.entries[position.saturating_sub(ITEMS_MAX)..position].iter();
-        let before = before.rev().filter(|entry| entry.size != size).collect_vec();
+        let before = before
+            .rev()
+            .filter(|entry| entry.size != size)
+            .collect_vec();
 
         // In a table, the last amount of each line counts.
         let items = before.iter().filter(|entry| entry.line != line);
         let items = items.dedup_by(|one, other| one.line == other.line);
         let mut sum = 0;
         for item in items {
-            sum += if item.is_negative { -item.size } else { item.size };
+            sum += if item.is_negative {
+                -item.size
+            } else {
+                item.size
+            };
             if sum.abs() == size {
                 return true;
             }
@@ -203,7 +214,8 @@ impl Sums {
             !entry.is_negative && has_any_word(&self.lines[entry.line], TAXES)
         };
         let is_small = tax > 0 && tax * 100 <= (total - tax) * RATE_MAX;
-        is_small && (is_tax_of(tax, total - tax, &self.rates) || self.positions_of(tax).any(is_named))
+        is_small
+            && (is_tax_of(tax, total - tax, &self.rates) || self.positions_of(tax).any(is_named))
     }
 
     /// Whether an entry is no deduction from `total` and no addition to it.
@@ -261,9 +273,16 @@ impl Sums {
         let position = self.positions_of(size).next_back()?;
         let line = self.entries[position].line;
         let has_words = self.lines[line].matches(char::is_alphabetic).count() > 3;
-        let first = if has_words { line } else { line.saturating_sub(1) };
+        let first = if has_words {
+            line
+        } else {
+            line.saturating_sub(1)
+        };
 
-        let next = self.following(position, instalments).first().map(|it| it.line);
+        let next = self
+            .following(position, instalments)
+            .first()
+            .map(|it| it.line);
         let shown = (first..=line).chain(next).dedup();
         let mut shown = shown.map(|line| self.lines[line].split_whitespace().join(" "));
         Some(shown.join(" · "))
@@ -300,7 +319,10 @@ mod tests {
     fn asked(lines: &str) -> String {
         let bill = guess(lines);
         let amount = bill.payable.or(bill.amount).expect(lines);
-        format!("{amount}{}", if bill.is_amount_confirmed { "" } else { "?" })
+        format!(
+            "{amount}{}",
+            if bill.is_amount_confirmed { "" } else { "?" }
+        )
     }
 
     #[test]
@@ -322,7 +344,10 @@ mod tests {
     fn a_deduction_or_a_lone_label_leaves_a_question_with_the_best_guess() {
         for (lines, expected) in [
             ("Oars\t120.00\nTotal\t120.00\nWe have your 50.00.", "120?"),
-            ("Oars\t120.00\nTotal\t120.00\nAnticipo\t50.00\nResto\t70.00", "70?"),
+            (
+                "Oars\t120.00\nTotal\t120.00\nAnticipo\t50.00\nResto\t70.00",
+                "70?",
+            ),
             ("Oars\t120.00\nTotal\t120.00\nAcompte 20 %\t24.00", "120?"),
             ("Last year\t99.00\nTotal\t120.00", "120?"),
         ] {

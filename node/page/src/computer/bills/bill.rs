@@ -154,8 +154,7 @@ impl<'b> Bill<'b> {
             .any(|name| !["paid_by", "left"].contains(&name.as_str()))
     }
 
-    /// Whether what is left to pay rests on a guess about a further document. A bill that was only
-    /// read from its text is in no doubt, since nearly all are.
+    /// Whether what is left to pay rests on a guess about a further document.
     pub fn is_unchecked(&self) -> bool {
         self.is_guessed("left") && !self.changes.is_empty()
     }
@@ -210,7 +209,10 @@ impl<'b> Bill<'b> {
 
     /// Renders in a few words why it is suspect or has to be checked.
     pub fn render_doubt(&self) -> Html {
-        match (self.suspicion(), self.join_note_id()) {
+        match (
+            self.suspicion(),
+            self.reading_note_id().or(self.join_note_id()),
+        ) {
             (Some(reason), _) => say(reason),
             (None, Some(id)) => self.say(id),
             (None, None) => html! { (self.short_warnings()) },

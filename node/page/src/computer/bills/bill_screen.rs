@@ -56,6 +56,7 @@ async fn show_document(
         } @else {
             (figures(build_figures(&bill)))
             (confirmation)
+            (correction::render_question(context, &bill))
             (debt::render_pending_documents(context, &bill, &Bill::all(&all, &locale)))
             (render_payment_question(context, &bill))
             @if let Some(transfer) = &bill.transfer { (transfer::render(context, transfer)) }
@@ -253,7 +254,7 @@ fn build_details(context: &PageContext, bill: &Bill<'_>, grants: &OpenGrants) ->
     if bill.is_unchecked() {
         card = card.hint(tag(Tone::Doubt, "label-unchecked"));
     }
-    if bill.has_guessed_details() {
+    if bill.has_guessed_details() && bill.reading.is_none() {
         let button = html! { button.quiet { (say("documents-correct-do")) } };
         let form = context.post_form(bill.path() + "/correct", button);
         card = card.part(rows([

@@ -1,18 +1,72 @@
-//! The form that corrects what was read from a document.
+//! The forms that confirm or correct what was read from a document.
 
 use std::collections::BTreeMap;
 
-use allod_api::{DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DocumentJson};
-use allod_messages::bills::as_taken;
+use allod_api::{DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, DocumentJson, OpenValue, Url};
+use allod_messages::bills::{as_taken, id_of};
 use maud::{Html, ToHtml, html};
 
-use super::bill::Bill;
+use super::bill::{Bill, LIST_PATH};
 use crate::framework::{Field, FormData, PageContext, Select, parts::*, warning_span};
 
 /// A correction that was not taken.
 pub struct Refused<'f> {
     pub form: &'f FormData,
     pub reason: String,
+}
+
+/// Renders the question about what nothing confirms. Each value stands in a field, so one tap says
+/// that all is right.
+pub fn render_question(context: &PageContext, bill: &Bill<'_>) -> Html {
+    let Some(reading) = &bill.reading else {
+        return Html::default();
+    };
+    let is_open = |value| reading.open.contains(&value);
+    let value_of = |name: &str| bill.field_value(name).unwrap_or_default();
+    let amount = reading
+        .amount
+        .as_ref()
+        .map(|amount| locale().amount(amount));
+    let path = Url::new(LIST_PATH).segment(id_of(&reading.document));
+
+    let fields = html! {
+        div.fields {
+            @if is_open(OpenValue::Amount) {
+                (Field::text(&reading.field, "documents-label-amount", &amount.unwrap_or_default()).id("read-amount"))
+            }
+            @if is_open(OpenValue::Currency) {
+                (Field::text("currency", "label-currency", value_of("currency")).id("read-currency"))
+            }
+            @if is_open(OpenValue::DayOrder) {
+                (Field::date("date", "documents-label-date", value_of("date")).id("read-date"))
+                (Field::date("due", "documents-label-due", value_of("due")).id("read-due"))
+            }
+            @if is_open(OpenValue::DirectDebit) { (render_way_to_pay(value_of("direct_debit")).id("read-debit")) }
+        }
+        div.actions {
+            (main_button("documents-correct-do"))
+            (value_button("category", "other", "documents-reading-no-bill"))
+        }
+    };
+
+    let mut card = Card::new("documents-ask-reading").id("reading");
+    if reading.document != bill.document {
+        card = card.link(path.clone(), "documents-label-what");
+    }
+    if let Some(line) = &reading.line {
+        card = card.part(facts(fact("documents-reading-line", quoted(line))));
+    }
+    card.part(context.part_form(path.segment("correct"), fields))
+        .footer(footnote("documents-reading-holds"))
+        .to_html()
+}
+
+/// The choice whether a bill is paid automatically. `selected` is `true` or `false`.
+pub fn render_way_to_pay(selected: &str) -> Select {
+    Select::new("direct_debit", "documents-label-direct_debit")
+        .option(false, "label-no")
+        .option(true, "documents-direct_debit-true")
+        .selected(selected)
 }
 
 /// Renders the folded form with all that was read.
@@ -34,10 +88,7 @@ pub fn render_form(context: &PageContext, bill: &Bill<'_>, refused: Option<&Refu
             "documents-category-other",
         ]))
         .selected(value_of("category"));
-    let direct_debit = Select::new("direct_debit", "documents-label-direct_debit")
-        .option(false, "label-no")
-        .option(true, "documents-direct_debit-true")
-        .selected(value_of("direct_debit"));
+    let direct_debit = render_way_to_pay(&value_of("direct_debit"));
 
     let fields = html! {
         @if let Some(refused) = refused { p role="alert" { (warning_span(&refused.reason)) } }

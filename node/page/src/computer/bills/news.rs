@@ -445,7 +445,11 @@ async fn load_statement_items(
 fn is_other_news(bill: &Bill<'_>) -> bool {
     match bill.status {
         Status::Credit => true,
-        Status::Paid => bill.reminded.is_some() || is_changed(bill) && !bill.marked_paid,
+        Status::Paid => {
+            bill.reminded.is_some()
+                || bill.may_be_paid_twice()
+                || is_changed(bill) && !bill.marked_paid
+        }
         Status::NoBill => matches!(bill.subtype, Some(Subtype::PriceNotice | Subtype::Unread)),
         _ => false,
     }
@@ -480,6 +484,7 @@ fn build_other_item(bill: &Bill<'_>) -> NewsItem {
             Rank::NewBill,
             join_with_dots([bill.say("documents-news-back"), bill.render_last_change()]),
         ),
+        _ if bill.may_be_paid_twice() => (Rank::Waits, bill.say("documents-maybe-paid-twice")),
         _ if bill.reminded.is_some() => (Rank::NewBill, say("documents-news-reminded")),
         _ => (
             Rank::NewBill,

@@ -11,17 +11,18 @@ pub use allod_messages::senders::question;
 use allod_messages::{
     bills::{Worded, id_of},
     insights::figures::parse_number,
-    senders::{accounts, evidence, odd_account, warnings},
+    senders::{accounts, evidence, odd_account, terms_of, warnings},
 };
 use maud::{Html, ToHtml, html};
 
 use super::{
     bill::{LIST_PATH, render_optional},
+    correction::render_way_to_pay,
     harmless_senders,
 };
 use crate::framework::{
-    FormData, PageContext, PageError, PageResult, Routes, Tab, bdi, call_with_index, company_path,
-    labelled_control, parts::*,
+    Field, FormData, PageContext, PageError, PageResult, Routes, Select, Tab, bdi, call_with_index,
+    company_path, labelled_control, parts::*,
 };
 
 const PATH: &str = "/senders";
@@ -68,12 +69,12 @@ pub fn question_row(sender: &SenderJson) -> Row {
     }
 
     match sender.standing {
-        Standing::Confirmed => row.badge(letter_badge(&sender.company)),
+        Standing::Confirmed if !sender.asks_terms => row.badge(letter_badge(&sender.company)),
         Standing::Scam => row.badge(icon_badge(Tone::Plain, Icon::Warning)),
         Standing::Unanswered if sender.suspect && sender.is_suspect_itself() => row
             .badge(icon_badge(Tone::Danger, Icon::Warning))
             .tag(Tone::Danger, "documents-tag-scam"),
-        Standing::Unanswered => row
+        Standing::Unanswered | Standing::Confirmed => row
             .badge(icon_badge(Tone::Ask, Icon::Question))
             .action(row_link(
                 path_of(sender),
@@ -124,10 +125,8 @@ async fn show_all(context: PageContext) -> PageResult {
         .await?
         .items;
     // A file that needed no question has no sender to speak of.
-    senders.retain(|sender| {
-        sender.kind != SenderKind::File || sender.answered || sender.standing != Standing::Confirmed
-    });
-    senders.sort_by_key(|sender| sender.standing != Standing::Unanswered);
+    senders.retain(|sender| sender.kind != SenderKind::File || sender.answered || sender.is_open());
+    senders.sort_by_key(|sender| !sender.is_open());
 
     let content = if senders.is_empty() {
         empty_state(Icon::Mail, "senders-none", Html::default())
@@ -143,7 +142,7 @@ async fn show_all(context: PageContext) -> PageResult {
 
 async fn show_one(context: PageContext, id: String) -> PageResult {
     let sender = call_with_index(&context, ShowSender::new(&id)).await?;
-    let is_open = sender.standing == Standing::Unanswered;
+    let is_open = sender.is_open();
     let card = add_answers(&context, Card::untitled(), &sender, LIST_PATH).await?;
 
     context.screen(Tab::Bills, question(&sender)).show(html! {
@@ -167,7 +166,7 @@ async fn add_answers(
     let path = path_of(sender);
     let hidden = html! { (hidden_field("version", &sender.version)) (hidden_field("then", then)) };
     let can_answer = sender.standing != Standing::Scam && sender.documents > 0;
-    let is_open = sender.standing == Standing::Unanswered;
+    let is_open = sender.is_open();
 
     let is_suspect = is_open && sender.is_suspect_itself();
     // A real sender's mail account can be broken into, so the bill that differs is offered first.
@@ -193,7 +192,11 @@ async fn add_answers(
     }
     card = card.padded(html! {
         @if is_open { p { @for line in evidence(sender) { (line) " " } } }
-        (context.actions_form(&path, buttons))
+        @if is_open && !is_suspect && !terms_of(sender).is_empty() {
+            (context.form(&path, html! { (render_terms(sender)) div.actions { (buttons) } }))
+        } @else {
+            (context.actions_form(&path, buttons))
+        }
     });
     if !can_answer {
         return Ok(card);
@@ -232,6 +235,26 @@ async fn add_answers(
         }
     };
     Ok(card.part(context.folded_form("senders-other", &path, "page-save", fields)))
+}
+
+/// Renders the fields for what a yes confirms about a sender's bills.
+fn render_terms(sender: &SenderJson) -> Html {
+    html! {
+        div.fields {
+            @if sender.direct_debit_guessed {
+                (render_way_to_pay(&sender.direct_debit.to_string()).id("sender-debit"))
+            }
+            @if let Some(currency) = &sender.currency {
+                (Field::text("currency", "label-currency", currency).id("sender-currency"))
+            }
+            @if let Some(is_month_first) = sender.month_first {
+                (Select::new("month_first", "senders-terms-dates")
+                    .option(false, "senders-terms-day")
+                    .option(true, "senders-terms-month")
+                    .selected(is_month_first.to_string()))
+            }
+        }
+    }
 }
 
 /// Builds the row of a bill with another account, with the button that marks only it as a scam.
@@ -282,7 +305,7 @@ async fn answer(context: PageContext, id: String, form: FormData) -> PageResult 
     }
 
     let seen = context.call(ShowSender::new(&id)).await?;
-    if seen.standing == Standing::Confirmed && form.value("answer") == "yes" {
+    if seen.standing == Standing::Confirmed && !seen.asks_terms && form.value("answer") == "yes" {
         return Ok(context.redirect_with_success(then, question(&seen)));
     }
     let version = form.non_empty("version");
@@ -290,7 +313,12 @@ async fn answer(context: PageContext, id: String, form: FormData) -> PageResult 
         return Ok(context.redirect_with_message(path_of(&seen), failure_text("senders-changed")));
     }
 
+    let mut direct_debit = form.value("direct_debit").parse::<bool>().ok();
+    direct_debit.take_if(|chosen| *chosen == seen.direct_debit);
     let request = AnswerSender::new(&id)
+        .direct_debit(direct_debit)
+        .currency(form.non_empty("currency"))
+        .month_first(form.value("month_first").parse::<bool>().ok())
         .scam(form.value("answer") == "scam")
         .company(form.non_empty("company"))
         .document(form.non_empty("document"))

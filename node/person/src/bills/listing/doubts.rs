@@ -22,7 +22,8 @@ const PARTS_MAX: usize = 3;
 /// may be a part of.
 pub fn mark(bills: &mut [ListedDocument], suggestions: &[Option<usize>]) {
     for bill in bills.iter_mut() {
-        bill.json.in_doubt = is_unsettled(&bill.json) && !bill.json.is_trusted();
+        let is_questioned = !bill.json.is_trusted() || bill.json.reading.is_some();
+        bill.json.in_doubt = is_unsettled(&bill.json) && is_questioned;
 
         let mut documents = bill.documents.iter();
         if let Some(credit) = documents.find(|document| document.lacks_credited_amount())
@@ -78,7 +79,7 @@ fn is_unsettled(json: &DocumentJson) -> bool {
 /// Whether `bill` counts by itself until the person joins it. Sellers reuse numbers, so that holds
 /// for an invoice that the person imported, and that asks for another amount.
 fn is_debt_of_its_own(bill: &Document, whole: &Document) -> bool {
-    let is_exact = !bill.is_guessed("amount") && !whole.is_guessed("amount");
+    let is_exact = bill.is_exact() && whole.is_exact();
     let asks_the_same =
         whole.amount == bill.amount && (!is_exact || whole.balance() == bill.balance());
     bill.origin == DocumentOrigin::File && !is_follow_up(bill) && !asks_the_same

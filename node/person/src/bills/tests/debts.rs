@@ -150,7 +150,7 @@ fn part_payments_prepayments_discounts_and_other_currencies_count() {
         (
             &first,
             vec![paid(5, 100, &number), paid(6, 100, &number)],
-            -100,
+            0,
         ),
         (
             &first,

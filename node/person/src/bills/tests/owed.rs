@@ -1,6 +1,7 @@
 //! Where a debt stands, what changed it, and what all debts come to.
 
 mod instalments;
+mod questions;
 
 use allod_api::{BillState, BillWarning, DocumentJson, OwedSumJson, Standing, Subtype};
 use allod_finance::row::{Cell, Row};
@@ -12,11 +13,11 @@ use crate::bills::{
     document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, OTHER},
     earlier_answers::EarlierAnswers,
     fraud_warnings::assess_debts,
-    listing::{ListedDocument, Listing, doubts},
+    listing::{ListedDocument, Listing, describe_all, doubts},
     owed::{sum_to_pay, sum_up},
     senders::unpaid_after_yes,
     transaction::Transaction,
-    views::{StateContext, describe_debt, summarize_document},
+    views::{StateContext, summarize_document},
 };
 
 /// The day on which Allod stores each document.
@@ -51,19 +52,9 @@ impl Household {
             today: day(STORED + self.days_since_storing),
         };
 
-        let documents = debts
-            .iter()
-            .zip(&assessments)
-            .map(|(debt, assessment)| ListedDocument {
-                document: debt.bill.clone(),
-                documents: debt.documents.clone(),
-                json: describe_debt(debt, assessment, &context),
-                is_trusted: true,
-                awaited_statements: assessment.ledger.awaited_statements(),
-            });
-        let mut documents = Vec::from_iter(documents);
         let is_doubtful = Vec::from_iter(assessments.iter().map(|it| !it.is_trusted));
         let suggestions = suggest_joins(&debts, &is_doubtful, &Joins::default());
+        let mut documents = describe_all(debts, &assessments, &context);
         doubts::mark(&mut documents, &suggestions);
         Listing {
             documents,
@@ -268,10 +259,9 @@ fn a_late_payment_a_card_and_a_payment_after_a_bill_without_an_amount_settle() {
         ..invoice(90, 0)
     };
 
-    assert_eq!(
-        state(invoice(1, 20), debit(99, COMPANY, "")),
-        BillState::Paid
-    );
+    for (paid_on, expected) in [(61, BillState::Paid), (62, BillState::Due)] {
+        assert_eq!(state(invoice(1, 20), debit(paid_on, COMPANY, "")), expected);
+    }
     assert_eq!(state(invoice(90, 20), by_card), BillState::Paid);
     assert_eq!(
         state(without_amount(), debit(95, COMPANY, "")),
@@ -453,9 +443,9 @@ fn a_yes_to_a_smaller_payment_leaves_the_rest_to_pay() {
     let documents = [invoice(90, 100)];
     let offered = household.list(&documents).documents.remove(0);
     assert_eq!(offered.json.left.as_deref(), Some("100.00"));
-    assert!(offered.is_offered_as_part("transaction/92"));
+    assert!(offered.json.payment_is_part);
     let whole = household.list(&[invoice(90, 20)]).documents.remove(0);
-    assert!(!whole.is_offered_as_part("transaction/92"));
+    assert!(!whole.json.payment_is_part);
 
     household.part_payments = vec![Confirmations::part_payment(
         &documents[0].id,

@@ -220,7 +220,14 @@ pub(super) fn find_dates(text: &str) -> Vec<WrittenDate> {
             (Some(left), Some(right)) if is_marked && is_alone => {
                 let day_first = plausible_date(third, right, left);
                 let is_european = mark == "." && day_first.is_some();
-                (day_first, if is_european { None } else { plausible_date(third, left, right) })
+                (
+                    day_first,
+                    if is_european {
+                        None
+                    } else {
+                        plausible_date(third, left, right)
+                    },
+                )
             }
             (None, Some(month))
                 if is_marked && is_alone && first.len() == 4 && named_month(first).is_none() =>

@@ -60,14 +60,21 @@ fn read_italian_body(body: Tree<'_>) -> Option<(DocumentContent, Vec<Payment>)> 
     let parts = ["ImponibileImporto", "Imposta"];
     let summaries = body.find_all(&["DatiRiepilogo"]);
     let simplified_lines = body.find_all(&["DatiBeniServizi"]);
-    let summed = sum(summaries.iter().flat_map(|it| parts.map(|name| it.child(name))))
-        .or_else(|| sum(simplified_lines.iter().map(|line| line.child("Importo"))));
+    let summed = sum(summaries
+        .iter()
+        .flat_map(|it| parts.map(|name| it.child(name))))
+    .or_else(|| sum(simplified_lines.iter().map(|line| line.child("Importo"))));
     let total = number(head.child("ImportoTotaleDocumento")).or(summed)?;
 
     // The customer pays the tax that is withheld or split to the state.
-    let split = summaries.iter().filter(|it| it.text_at("EsigibilitaIVA") == "S");
+    let split = summaries
+        .iter()
+        .filter(|it| it.text_at("EsigibilitaIVA") == "S");
     let split_taxes = split.map(|summary| summary.child("Imposta"));
-    let withheld = sum(head.find_all(&["ImportoRitenuta"]).into_iter().chain(split_taxes));
+    let withheld = sum(head
+        .find_all(&["ImportoRitenuta"])
+        .into_iter()
+        .chain(split_taxes));
     let net = match withheld {
         // A total below the sum of the lines has it deducted already.
         Some(withheld) if summed.and_then(Decimal::millionths) <= total.millionths() => {
@@ -80,7 +87,9 @@ fn read_italian_body(body: Tree<'_>) -> Option<(DocumentContent, Vec<Payment>)> 
     let (advances, others): (Vec<_>, Vec<_>) =
         terms.partition(|terms| terms.text_at("CondizioniPagamento") == ITALIAN_ADVANCE);
     let read_all = |terms: &[Tree<'_>]| {
-        let details = terms.iter().flat_map(|it| it.find_all(&["DettaglioPagamento"]));
+        let details = terms
+            .iter()
+            .flat_map(|it| it.find_all(&["DettaglioPagamento"]));
         details.map(read_italian_payment).collect_vec()
     };
     let mut payments = read_all(&others);
@@ -111,7 +120,10 @@ fn read_italian_body(body: Tree<'_>) -> Option<(DocumentContent, Vec<Payment>)> 
 fn read_italian_payment(detail: Tree<'_>) -> Payment {
     let after_period = || {
         let start = parse_date(detail.text_at("DataRiferimentoTerminiPagamento"))?;
-        add_days(start, detail.text_at("GiorniTerminiPagamento").parse().ok()?)
+        add_days(
+            start,
+            detail.text_at("GiorniTerminiPagamento").parse().ok()?,
+        )
     };
     Payment {
         day: parse_date(detail.text_at("DataScadenzaPagamento")).or_else(after_period),
@@ -213,7 +225,10 @@ fn read_spanish_payment(instalment: Tree<'_>) -> Payment {
 fn combine(invoices: Vec<(DocumentContent, Vec<Payment>)>) -> Option<DocumentContent> {
     let (invoices, payments): (Vec<_>, Vec<_>) = invoices.into_iter().unzip();
     let first = invoices.first()?;
-    if invoices.iter().any(|other| other.currency != first.currency) {
+    if invoices
+        .iter()
+        .any(|other| other.currency != first.currency)
+    {
         return None;
     }
 
@@ -224,8 +239,12 @@ fn combine(invoices: Vec<(DocumentContent, Vec<Payment>)>) -> Option<DocumentCon
             amount.negated()
         }
     };
-    let totals = invoices.iter().filter_map(|it| Some(signed(it, it.amount?)));
-    let balances = invoices.iter().filter_map(|it| Some(signed(it, it.payable.or(it.amount)?)));
+    let totals = invoices
+        .iter()
+        .filter_map(|it| Some(signed(it, it.amount?)));
+    let balances = invoices
+        .iter()
+        .filter_map(|it| Some(signed(it, it.payable.or(it.amount)?)));
     let mut numbers = invoices.iter().filter_map(|it| it.reference.as_deref());
     let mut bill = DocumentContent {
         amount: add_up(totals),
@@ -333,7 +352,10 @@ mod tests {
         let by_transfer = italian(&[("TD01", "", &paid_by("MP05"))]);
         let head = "bill|Ada Neri|412|2026-12-14|2027-01-13|122|120";
         assert_eq!(read(&by_transfer, names), format!("{head}|{IBAN}|-|-"));
-        assert_eq!(read(&signed(&by_transfer), names), read(&by_transfer, names));
+        assert_eq!(
+            read(&signed(&by_transfer), names),
+            read(&by_transfer, names)
+        );
 
         let collected = italian(&[("TD01", "", &paid_by("MP19"))]);
         assert_eq!(read(&collected, names), format!("{head}|-|true|-"));

@@ -29,7 +29,13 @@ pub(super) fn read(bytes: &[u8], page_numbers: &[u32]) -> Vec<PaymentPart> {
             bg_color: WHITE,
         };
         let interpreting = InterpreterSettings::default();
-        let drawn = hayro::render(page, &cache, &interpreting, &RenderSettings::default(), &size);
+        let drawn = hayro::render(
+            page,
+            &cache,
+            &interpreting,
+            &RenderSettings::default(),
+            &size,
+        );
 
         let pixels = drawn.data_as_u8_slice();
         let codes = allod_qr::read_page(drawn.width().into(), drawn.height().into(), pixels);

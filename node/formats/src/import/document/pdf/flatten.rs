@@ -42,7 +42,10 @@ pub(super) fn flatten(document: &mut Document, page: ObjectId) -> Option<bool> {
     };
     flat.append_content(&document.get_page_content(page).ok()?, resources, 0);
 
-    let has_text = flat.operations.iter().any(|it| ["Tj", "TJ"].contains(&&*it.operator));
+    let has_text = flat
+        .operations
+        .iter()
+        .any(|it| ["Tj", "TJ"].contains(&&*it.operator));
     let may_have_code = flat.has_square_picture || flat.strokes >= CODE_STROKES_MIN || !has_text;
     let Flattener {
         operations, fonts, ..
@@ -134,7 +137,8 @@ impl<'d> Flattener<'d> {
             .ok()?;
         let form = form.as_stream().ok()?;
         if form.dict.get(b"Subtype").and_then(Object::as_name).ok()? != b"Form" {
-            self.has_square_picture |= form.dict.get(b"Width").ok() == form.dict.get(b"Height").ok();
+            self.has_square_picture |=
+                form.dict.get(b"Width").ok() == form.dict.get(b"Height").ok();
             return None;
         }
         let content = form.get_plain_content().ok()?;

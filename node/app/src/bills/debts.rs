@@ -27,7 +27,7 @@ use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 pub use self::{changes::Change, grouping::Joins, suggestions::suggest_joins};
-use super::document::{BILL, CREDIT_NOTE, Document, DocumentOrigin};
+use super::document::{BILL, CREDIT_NOTE, Document, DocumentOrigin, PAID_BY_HAND};
 
 /// The highest fixed fee of a reminder. One that adds more than this plus a fifth of the bill is
 /// about several bills.
@@ -103,6 +103,12 @@ impl Debt {
     pub fn last_day(&self) -> Option<Date> {
         let days = self.documents.iter().filter_map(Document::day);
         days.chain(self.first_day).max()
+    }
+
+    /// Whether the person marked it as paid, and named no payment.
+    pub fn is_marked_by_hand(&self) -> bool {
+        let mut documents = self.documents.iter();
+        documents.any(|document| document.paid_by == PAID_BY_HAND && !document.is_paid_earlier)
     }
 
     /// The numbers that a payment may quote, each with whether it is certain.
@@ -283,7 +289,7 @@ fn find_main<'d>(documents: &'d [Document], joins: &Joins) -> &'d Document {
         } else {
             None
         };
-        let is_exact = !document.is_guessed("amount");
+        let is_exact = document.is_exact();
         let is_readable = document.file_name.ends_with(".pdf");
         (authority, may_replace, version, is_exact, is_readable)
     };

@@ -19,8 +19,10 @@ const BOOKING_DAYS: i64 = 3;
 /// What a payment has in common with a bill besides the amount, the best first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Evidence {
-    /// The person named this payment.
+    /// The person named this payment when they marked the bill as paid.
     Person,
+    /// The person named this payment, which settles no more than its amount.
+    Part,
     /// It quotes the bill's number.
     Reference,
     /// It went to the bill's bank account.
@@ -29,6 +31,13 @@ pub enum Evidence {
     Company,
     /// Only the amount and the time fit.
     Nothing,
+}
+
+impl Evidence {
+    /// Whether the person named the payment.
+    pub const fn is_named(self) -> bool {
+        matches!(self, Self::Person | Self::Part)
+    }
 }
 
 /// A payment that settles a debt or may do so, with the evidence for that.
@@ -43,6 +52,11 @@ pub struct Settlement<'d> {
 }
 
 impl<'d> Settlement<'d> {
+    /// Whether only its amount says which of its company's bills it pays.
+    pub(super) const fn is_by_amount(&self) -> bool {
+        self.is_full_amount && matches!(self.evidence, Evidence::Account | Evidence::Company)
+    }
+
     /// A certain payment to the bill's company, of an amount that no document states.
     pub(super) fn by_company(transaction: &'d Transaction) -> Self {
         Self {
@@ -82,6 +96,12 @@ impl<'d> Ledger<'d> {
     pub fn remaining(&self, debt: &Debt) -> Option<Decimal> {
         let owed = debt.owed? + self.change_by_reminders(debt);
         Some(owed - debt.marked_paid.unwrap_or_default() - self.paid_until(Date::MAX, 0))
+    }
+
+    /// Whether this payment counts for the debt.
+    pub fn has(&self, payment: &Transaction) -> bool {
+        let mut known = self.payments.iter().map(|(known, _)| known.transaction);
+        known.any(|known| known.record == payment.record)
     }
 
     /// The sum of the payments that were booked at most `grace_days` after `day`.
@@ -198,17 +218,24 @@ impl<'d> Ledger<'d> {
         let is_too_early = debt
             .first_day
             .is_some_and(|since| days_between(payment.day, since) > EARLY_DAYS);
-        // Paying twice needs a number that is certain, since a guessed one may be the customer's.
-        let may_overpay = settlement.evidence == Evidence::Reference
-            && self.plan.is_none()
-            && !bill.is_guessed("reference");
         let is_divided = is_shared || !is_untouched;
 
         let mut used = unallocated;
         let counted = if is_covered_by_mark(debt, &settlement, amount, remaining) {
+            if let Some(marked) = debt.marked_paid
+                && amount == payment.amount
+            {
+                used = unallocated.min(marked.max(Decimal::ZERO));
+            }
             Decimal::ZERO
-        } else if earns_discount(debt, payment, remaining - amount) {
+        } else if is_untouched && earns_discount(debt, payment, remaining - amount) {
             remaining
+        } else if settlement.evidence == Evidence::Part {
+            // For a bill that is paid, the person says that they paid it twice.
+            if remaining > Decimal::ZERO {
+                used = unallocated.min(remaining);
+            }
+            used
         } else if settlement.is_full_amount {
             amount
         } else if is_prepayment(debt, payment, amount) {
@@ -218,7 +245,7 @@ impl<'d> Ledger<'d> {
         } else if remaining > Decimal::ZERO && is_divided {
             used = unallocated.min(remaining);
             used
-        } else if remaining > Decimal::ZERO || may_overpay && !is_divided {
+        } else if remaining > Decimal::ZERO {
             amount
         } else {
             return None;
@@ -230,9 +257,7 @@ impl<'d> Ledger<'d> {
     /// Whether it has this payment already, or the payment has the full amount of a debt that
     /// another one has paid.
     fn refuses(&self, debt: &Debt, settlement: &Settlement<'_>, is_untouched: bool) -> bool {
-        let record = &settlement.transaction.record;
-        let mut known = self.payments.iter().map(|(known, _)| known.transaction);
-        if known.any(|payment| payment.record == *record) {
+        if self.has(settlement.transaction) {
             return true;
         }
 
@@ -253,7 +278,9 @@ fn is_covered_by_mark(
 ) -> bool {
     let pays_earlier_amount = settlement.is_full_amount && amount != remaining;
     settlement.evidence == Evidence::Person
-        || debt.marked_paid.is_some() && (pays_earlier_amount || remaining <= Decimal::ZERO)
+        || settlement.evidence != Evidence::Part
+            && debt.marked_paid.is_some()
+            && (pays_earlier_amount || remaining <= Decimal::ZERO)
 }
 
 /// Whether a payment that falls short by `shortfall` came in time for a discount of that much.

@@ -1,11 +1,12 @@
 //! Decides which documents are about one debt.
 //!
 //! Allod joins two documents by itself only if they have the same proven issuer or came in one
-//! mail, so that no stranger's document changes a bill. The person's own decisions come last.
+//! mail, so that no stranger's document changes a bill. A reminder can add no more than a fee, so
+//! it needs only the bill's sender. The person's own decisions come last.
 
 use std::collections::{BTreeMap, HashMap};
 
-use allod_app::server::rows::SingletonRow;
+use allod_api::Subtype;
 use allod_finance::row::compact_reference;
 use allod_protocol::model::codec::Coded;
 use itertools::Itertools;
@@ -20,7 +21,10 @@ use super::{
     },
     is_follow_up,
 };
-use crate::bills::document::{Document, DocumentOrigin};
+use crate::{
+    bills::document::{Document, DocumentOrigin},
+    server::rows::SingletonRow,
+};
 
 /// A bill with the same number is a new version of an earlier one within this time. Numbers may
 /// begin anew each year.
@@ -70,6 +74,8 @@ enum Key {
     Number(String, String),
     /// A proven issuer, and what a bill asks for.
     Balance(String, Decimal),
+    /// The id of a company or the sender of saved mail, and the number of a confirmed bill of it.
+    Reminded(String, String),
     /// Where a mail came from, and its digest.
     Mail(String, String),
 }
@@ -82,7 +88,16 @@ impl Key {
             Self::number(document, &document.reference),
             Self::balance(document, document.owed()),
         ];
-        keys.into_iter().flatten()
+        let is_confirmed = is_own_or_answered(document) && !is_follow_up(document);
+        let senders = [Some(document.company_id.clone()), document.claim_key()];
+        let senders = senders.into_iter().flatten();
+        let reminded = senders.filter_map(|sender| Self::reminded(sender, document));
+        let reminded = if is_confirmed {
+            reminded.collect()
+        } else {
+            Vec::new()
+        };
+        keys.into_iter().flatten().chain(reminded)
     }
 
     /// The keys under which this document looks for earlier ones, the best first.
@@ -92,8 +107,24 @@ impl Key {
             Self::mail(document),
             Self::number(document, &document.reference),
             Self::balance(document, carried_balance(document)),
+            Self::sought_by_reminder(document),
         ];
         keys.into_iter().flatten()
+    }
+
+    fn sought_by_reminder(document: &Document) -> Option<Self> {
+        if document.subtype != Some(Subtype::Reminder) {
+            None
+        } else if is_own_or_answered(document) {
+            Self::reminded(document.company_id.clone(), document)
+        } else {
+            Self::reminded(document.claim_key()?, document)
+        }
+    }
+
+    fn reminded(sender: String, document: &Document) -> Option<Self> {
+        let number = compact_reference(&document.reference);
+        (!sender.is_empty() && !number.is_empty()).then_some(Self::Reminded(sender, number))
     }
 
     fn number(document: &Document, number: &str) -> Option<Self> {
@@ -117,6 +148,14 @@ impl Key {
     }
 }
 
+/// Whether the person chose a document, or said who its sender is.
+fn is_own_or_answered(document: &Document) -> bool {
+    matches!(
+        document.origin,
+        DocumentOrigin::Typed | DocumentOrigin::File
+    ) || document.identity.answer.is_some()
+}
+
 /// Gives each document the number of its group, which is the position of that group's first.
 fn group_by_rules(documents: &[Document], joins: &Joins) -> Vec<usize> {
     // Bills come first, since what follows them may arrive earlier or be backdated.
@@ -124,7 +163,7 @@ fn group_by_rules(documents: &[Document], joins: &Joins) -> Vec<usize> {
         .iter()
         .enumerate()
         .filter(|(_, document)| may_be_grouped(document) && !document.lacks_credited_amount())
-        .sorted_by_cached_key(|(_, it)| (is_follow_up(it), it.day(), it.received));
+        .sorted_by_cached_key(|(_, it)| (is_follow_up(it), it.day(), it.received, &it.id));
 
     let mut group_of = Vec::from_iter(0..documents.len());
     let mut earlier = HashMap::<Key, Vec<usize>>::new();
@@ -137,6 +176,15 @@ fn group_by_rules(documents: &[Document], joins: &Joins) -> Vec<usize> {
             && !joins.0.contains_key(&document.id)
         {
             group_of[index] = group_of[*other];
+        }
+
+        // What names a number that a shop has used twice is about the first invoice.
+        let namesakes = Key::number(document, &document.reference).and_then(|it| earlier.get(&it));
+        let first = namesakes.map(|namesakes| &documents[namesakes[0]]);
+        if is_plain_shop_invoice(document)
+            && first.is_some_and(|first| days_after(document, first) <= SAME_WITHIN_DAYS)
+        {
+            continue;
         }
 
         for key in Key::of(document) {
@@ -184,27 +232,32 @@ fn is_same_debt(document: &Document, earlier: &Document) -> bool {
 /// Whether joining the two would be wrong or unsafe, whatever their numbers say.
 fn must_stay_apart(document: &Document, earlier: &Document) -> bool {
     // A sender's mail account may be in other hands. The real bill then stays as it is.
+    let may_give_first_account = earlier.account_list.is_empty()
+        && document.proven_issuer().is_some()
+        && document.proven_issuer() == earlier.proven_issuer();
     let is_redirected = !came_in_one_mail(document, earlier)
-        && !earlier.account_list.is_empty()
+        && !may_give_first_account
         && names_another_account(document, earlier);
-    // Any employee sends a shop's invoices. Only its owner changes one, by a correction or a
-    // credit note.
-    let is_plain_shop_invoice =
-        matches!(document.origin, DocumentOrigin::Shop(_)) && !is_follow_up(document);
     // A billing service writes for many sellers, whose numbers may coincide.
     let is_of_other_seller = differ_in_seller(document, earlier);
 
     is_redirected
-        || is_plain_shop_invoice
+        || is_plain_shop_invoice(document)
         || is_of_other_seller
         || differ_in_currency(document, earlier)
+}
+
+/// Any employee sends a shop's invoices. Only its owner changes one, by a correction or a credit
+/// note.
+fn is_plain_shop_invoice(document: &Document) -> bool {
+    matches!(document.origin, DocumentOrigin::Shop(_)) && !is_follow_up(document)
 }
 
 /// Whether two files of one mail are one invoice. If one is XML and the other a PDF, Allod may have
 /// misread either the number or the amount of the PDF.
 fn is_copy_in_one_mail(document: &Document, other: &Document) -> bool {
     let has_same_amount = document.amount == other.amount;
-    let is_one_exact = document.is_guessed("amount") != other.is_guessed("amount");
+    let is_one_exact = document.is_exact() != other.is_exact();
     let is_number_sure = |it: &Document| has_number(it) && !it.is_guessed("reference");
 
     if refers_to(document, other) {

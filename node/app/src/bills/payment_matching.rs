@@ -1,25 +1,30 @@
 //! Matches each debt with its payments and refunds.
 //!
-//! A payment goes to the debt with the best evidence, and to several only if it quotes their
-//! numbers. One of another amount counts only if it quotes the number, is an instalment, or is
-//! exactly what is left. One from a collected statement that the person has not accepted counts
-//! only if they name it.
+//! A payment settles at most its own amount. It goes to the debt with the best evidence, and to
+//! several only if it quotes their numbers or the person names it for each. One of another amount
+//! counts only if it quotes the number, is an instalment, or is exactly what is left.
+//!
+//! Where the evidence could mean two things, the payment is only offered, and counts for nothing
+//! until the person answers. So is one from a collected statement that they have not accepted.
 
 mod claims;
 mod ledger;
+mod numbers;
 
 use std::{cmp::Reverse, collections::HashMap};
 
 use itertools::Itertools;
 use rust_decimal::Decimal;
 
-pub use self::ledger::{Ledger, Settlement};
-use self::{claims::TransactionIndex, ledger::Evidence};
+pub use self::ledger::{Evidence, Ledger, Settlement};
+use self::{
+    claims::TransactionIndex,
+    numbers::{NumberAnswers, Verdict},
+};
 use super::{
     debts::Debt,
     document::{BILL, Confirmations, Document},
-    payment_history::PaymentHistory,
-    transaction::Transaction,
+    transaction::{PaymentHistory, Transaction},
 };
 
 /// The words, in compact form, with which banks label a payment that was returned.
@@ -62,6 +67,7 @@ pub fn match_payments<'d>(
     };
     let mut matching = Matching {
         ledgers: debts.iter().map(open_ledger).collect(),
+        numbers: NumberAnswers::new(debts, priorities, &transactions, confirmations),
         debts,
         priorities,
         confirmations,
@@ -72,11 +78,13 @@ pub fn match_payments<'d>(
 
     let claims = matching.rank_claims().into_iter();
     let (mut guesses, certain): (Vec<_>, Vec<_>) = claims.partition(|(_, claim)| claim.is_guess);
-    guesses.extend(matching.allocate_certain(certain));
+    guesses.extend(matching.allocate_certain(&certain));
+    matching.question_marked(&certain);
     matching.undo_returned();
     matching.allocate_remainders();
     matching.settle_bills_without_amount();
     matching.offer(guesses);
+    matching.offer_second_payments();
 
     for ledger in &mut matching.ledgers {
         let payments = &mut ledger.payments;
@@ -94,6 +102,7 @@ struct Matching<'m, 'd> {
     priorities: &'m [ClaimPriority],
     confirmations: &'m Confirmations,
     transactions: &'m TransactionIndex<'d>,
+    numbers: NumberAnswers,
     ledgers: Vec<Ledger<'d>>,
     /// How much of each payment is allocated, by its record.
     used: HashMap<&'d str, Decimal>,
@@ -123,7 +132,7 @@ impl<'d> Matching<'_, 'd> {
                     _ => first_arrivals.get(&debt.bill.issuer()).copied(),
                 };
                 let rank = (
-                    settlement.evidence != Evidence::Person,
+                    !settlement.evidence.is_named(),
                     settlement.is_guess,
                     self.priorities[index],
                     settlement.evidence,
@@ -132,6 +141,12 @@ impl<'d> Matching<'_, 'd> {
                     distance,
                     received,
                     settlement.transaction.day,
+                    // No result depends on the order in which anything was imported.
+                    (
+                        debt.first_day,
+                        &debt.bill.id,
+                        &settlement.transaction.record,
+                    ),
                 );
                 ranked.push((rank, (index, settlement)));
             }
@@ -149,7 +164,7 @@ impl<'d> Matching<'_, 'd> {
             return Vec::new();
         }
 
-        let mut claims = self.transactions.find_claims(debt);
+        let mut claims = self.transactions.find_claims(debt, self.confirmations);
         if let Some(plan) = &self.ledgers[index].plan {
             let is_trusted = priority == ClaimPriority::Trusted;
             claims.extend(
@@ -159,24 +174,25 @@ impl<'d> Matching<'_, 'd> {
         }
 
         claims.retain_mut(|(claim, _)| {
-            if claim.evidence == Evidence::Person {
+            let payment = claim.transaction;
+            if claim.evidence.is_named() {
                 return true;
             }
-            let payment = claim.transaction;
-            let is_weak = claim.is_guess
+
+            let verdict = self.numbers.judge(debt, claim);
+            claim.is_guess |= verdict == Verdict::Ask
                 || payment.collected_from.is_some()
                 || priority == ClaimPriority::Rival;
-            claim.is_guess = is_weak && !is_confirmed_part(debt, payment, self.confirmations);
-            !self.is_denied(debt, payment)
+            verdict != Verdict::Denied && !self.is_denied(debt, payment)
         });
         claims
     }
 
     /// Allocates the certain claims. Returns as guesses those that quote a bill's number and have
     /// its amount, but found the payment taken.
-    fn allocate_certain(&mut self, claims: Vec<Claim<'d>>) -> Vec<Claim<'d>> {
+    fn allocate_certain(&mut self, claims: &[Claim<'d>]) -> Vec<Claim<'d>> {
         let mut outbid = Vec::new();
-        for (index, claim) in claims {
+        for &(index, claim) in claims {
             let debt = &self.debts[index];
             let payment = claim.transaction;
             let used = self.used.get(payment.record.as_str()).copied();
@@ -201,6 +217,86 @@ impl<'d> Matching<'_, 'd> {
             }
         }
         outbid
+    }
+
+    /// Turns into a question each payment whose amount alone fits both an open bill and one that
+    /// the person marked as paid. It may be the very payment that the mark stands for.
+    fn question_marked(&mut self, certain: &[Claim<'d>]) {
+        let by_amount = certain.iter().filter(|(_, claim)| claim.is_by_amount());
+        let by_payment = by_amount.into_group_map_by(|(_, claim)| &claim.transaction.record);
+        let by_day = by_payment.into_values().sorted_by_key(|claims| {
+            let payment = claims[0].1.transaction;
+            (payment.day, &payment.record)
+        });
+
+        let mut questioned = vec![false; self.debts.len()];
+        for claims in by_day {
+            let payment = claims[0].1.transaction;
+            let is_free_or_its = |ledger: &Ledger<'_>| {
+                ledger.guess.is_none() && (ledger.payments.is_empty() || ledger.has(payment))
+            };
+            let mut rivals = claims.clone();
+            rivals.retain(|(index, _)| is_free_or_its(&self.ledgers[*index]));
+
+            let marked = rivals
+                .iter()
+                .find(|(index, _)| self.debts[*index].is_marked_by_hand() && !questioned[*index]);
+            let open = rivals
+                .iter()
+                .find(|(index, _)| self.debts[*index].marked_paid.is_none());
+            let (Some(&&(marked, _)), Some(&&(open, claim))) = (marked, open) else {
+                continue;
+            };
+            let is_taken_by_amount = |index: usize| {
+                let mut payments = self.ledgers[index].payments.iter();
+                payments.any(|(by, _)| by.transaction.record == payment.record && by.is_by_amount())
+            };
+            if !is_taken_by_amount(marked) && !is_taken_by_amount(open) {
+                continue;
+            }
+
+            questioned[marked] = true;
+            for index in [marked, open] {
+                let payments = &mut self.ledgers[index].payments;
+                payments.retain(|(by, _)| by.transaction.record != payment.record);
+            }
+            self.ledgers[open].guess = Some(Settlement {
+                is_guess: true,
+                ..claim
+            });
+        }
+    }
+
+    /// Offers each paid debt a further payment that quotes its number, unless a standing order or
+    /// an earlier answer explains that.
+    fn offer_second_payments(&mut self) {
+        for (index, debt) in self.debts.iter().enumerate() {
+            let ledger = &self.ledgers[index];
+            if ledger.remaining(debt) != Some(Decimal::ZERO)
+                || ledger.payments.is_empty()
+                || ledger.plan.is_some()
+                || self.priorities[index] != ClaimPriority::Trusted
+            {
+                continue;
+            }
+
+            let quoting = self.transactions.find_second_payments(debt).collect_vec();
+            let is_explained = |payment: &&Transaction| {
+                payment.is_recurring
+                    || self.is_denied(debt, payment)
+                    || self.used.contains_key(payment.record.as_str()) && !ledger.has(payment)
+            };
+            if quoting.iter().any(is_explained) {
+                continue;
+            }
+            if let Some(payment) = quoting.into_iter().find(|payment| !ledger.has(payment)) {
+                self.used.insert(&payment.record, payment.amount);
+                self.ledgers[index].guess = Some(Settlement {
+                    is_guess: true,
+                    ..Settlement::by_company(payment)
+                });
+            }
+        }
     }
 
     /// Takes back each payment that the bank returned.
@@ -243,6 +339,9 @@ impl<'d> Matching<'_, 'd> {
             let remainder = self
                 .transactions
                 .find_remainder_payments(debt, left)
+                .filter(|payment| {
+                    left < Decimal::ZERO || numbers::find_other(debt, payment).is_none()
+                })
                 .find(|payment| self.is_free_for(debt, payment));
             if let Some(payment) = remainder {
                 self.book(index, payment, left);
@@ -322,12 +421,4 @@ fn is_labelled_as_return(refund: &Transaction) -> bool {
     RETURN_KEYWORDS
         .iter()
         .any(|word| refund.label.contains(word))
-}
-
-/// Whether the person said that this payment, which was offered to them, paid a part of the debt.
-fn is_confirmed_part(debt: &Debt, payment: &Transaction, confirmations: &Confirmations) -> bool {
-    debt.documents.iter().any(|document| {
-        let entry = Confirmations::part_payment(&document.id, &payment.record);
-        confirmations.confirmed.contains(&entry)
-    })
 }

@@ -1,5 +1,7 @@
 //! One document as its record describes it, and what the user confirmed or denied.
 
+mod sender;
+
 use std::{
     collections::{BTreeMap, BTreeSet},
     sync::Arc,
@@ -7,10 +9,9 @@ use std::{
 
 pub use allod_api::PAID_BY_HAND;
 use allod_api::{
-    DOCUMENT_KIND, ID_PREFIX, INVOICE_KIND, Subtype, WAITING_DOCUMENT_KIND,
+    DOCUMENT_KIND, ID_PREFIX, INVOICE_KIND, OpenValue, Subtype, WAITING_DOCUMENT_KIND,
     file_format::PhotoFormat, is_shared_sender,
 };
-use allod_app::server::rows::SingletonRow;
 use allod_finance::row::Row as Record;
 use allod_protocol::model::codec::Coded;
 use allod_text::{
@@ -22,10 +23,8 @@ use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
-use crate::{
-    companies::{register::CompanyEntry, sender_answers::SenderAnswer},
-    non_empty,
-};
+pub use self::sender::{SenderAnswer, words_of};
+use crate::server::rows::SingletonRow;
 
 /// The category of a document that asks for a payment.
 pub const BILL: &str = "bill";
@@ -33,6 +32,7 @@ pub const BILL: &str = "bill";
 pub const CREDIT_NOTE: &str = "credit_note";
 /// The category of any other document.
 pub const OTHER: &str = "other";
+const PART_PREFIX: &str = "part of ";
 /// The most instalments or discounts that are read from one document.
 const AMOUNTS_BY_DAY_MAX: usize = 24;
 /// A company's name is looked for in this many words.
@@ -64,16 +64,6 @@ pub struct KnownCompany {
     pub name: String,
     /// Its listed domain, if mail came from there.
     pub domain: Option<String>,
-}
-
-impl KnownCompany {
-    pub(super) fn of(entry: &CompanyEntry) -> Self {
-        Self {
-            id: entry.id(),
-            name: entry.name.clone(),
-            domain: entry.listed_domain().map(str::to_owned),
-        }
-    }
 }
 
 /// What the register and the person's answers say about a document's sender.
@@ -129,8 +119,11 @@ pub struct Document {
     /// The name that its mail shows as the sender's, if it is the text of that mail.
     pub display_name: String,
     pub date: Option<Date>,
+    pub is_date_typed: bool,
     pub due: Option<Date>,
     pub is_due_typed: bool,
+    /// Its days in the other order of day and month, if it proves neither.
+    pub other_days: Option<OtherDays>,
     /// The total.
     pub amount: Option<Decimal>,
     /// What is left to pay, if it states that apart from the total.
@@ -142,6 +135,12 @@ pub struct Document {
     /// The day and the amount of each instalment, in order.
     pub instalments: Vec<(Date, Decimal)>,
     pub currency: String,
+    /// Whether its prose names no currency, or only a sign that several share.
+    pub has_currency_guess: bool,
+    /// The amounts in its prose, each with its line.
+    pub amount_lines: Vec<(Decimal, String)>,
+    /// What was read from its prose, and nothing has confirmed.
+    pub open_values: Vec<OpenValue>,
     /// Its number, such as an invoice number.
     pub reference: String,
     /// The number of the invoice that it corrects or credits.
@@ -150,12 +149,17 @@ pub struct Document {
     pub customer_number: String,
     /// The accounts that it names, as they are stored. Compare them by [`Self::accounts`].
     pub account_list: String,
+    /// Who holds its first account, and the BIC of that account's bank.
+    pub payee: String,
+    pub bic: String,
     /// What it asks to be quoted with a transfer.
     pub payment_reference: String,
     /// Whether it asks for a transfer. An account in its footer alone does not.
     pub asks_transfer: bool,
     /// Whether it is paid by direct debit.
     pub is_direct_debit: bool,
+    /// Whether its own words say so, whatever the person has said about its sender.
+    pub says_direct_debit: bool,
     /// Whether it asks the person to pay.
     pub is_paid_by_hand: bool,
     /// Whether the person said which of the two holds.
@@ -164,12 +168,23 @@ pub struct Document {
     pub guessed: Vec<String>,
     /// A `transaction` record or [`PAID_BY_HAND`], if the person marked it as paid.
     pub paid_by: String,
+    /// Whether that mark is the answer about all bills from before the person's statements.
+    pub is_paid_earlier: bool,
     pub size_bytes: u64,
     pub original: String,
     /// Whether its file is a photo that a browser can show.
     pub is_picture: bool,
     /// The fields that its shop added after it had delivered it.
     pub added_later: Vec<String>,
+}
+
+/// The days of a document in one order of day and month.
+#[derive(Clone)]
+pub struct OtherDays {
+    pub is_month_first: bool,
+    pub date: Option<Date>,
+    pub due: Option<Date>,
+    pub instalments: Vec<(Date, Decimal)>,
 }
 
 impl Document {
@@ -208,9 +223,27 @@ impl Document {
             None if record.is_given() => DocumentOrigin::Collected,
             None => DocumentOrigin::File,
         };
-        let text_or = |name: &str, default: &str| {
-            non_empty(record.short_text(name)).unwrap_or(default.to_owned())
+        let text_or = |name: &str, default: &str| match record.short_text(name) {
+            "" => default.to_owned(),
+            text => text.to_owned(),
         };
+        let amount_lines = parse_amount_lines(record.text("amount_lines"));
+        let was_prose = !amount_lines.is_empty() || guessed.iter().any(|name| name == "currency");
+        let is_bare_dollar = || {
+            let mut codes = ["USD", "US$"].into_iter();
+            text("currency") == "USD" && !codes.any(|code| record.text("text").contains(code))
+        };
+        let has_currency_guess = was_prose
+            && !record.is_typed("currency")
+            && (text("currency").is_empty() || is_bare_dollar());
+        let other_days = record
+            .parse("month_first")
+            .map(|is_month_first: bool| OtherDays {
+                is_month_first: !is_month_first,
+                date: record.parse("other_date"),
+                due: record.parse("other_due"),
+                instalments: parse_amounts_by_day(record.text("other_instalments")),
+            });
         Self {
             id: record.id.clone(),
             is_waiting,
@@ -241,9 +274,16 @@ impl Document {
             currency: text("currency"),
             reference: text("reference"),
             account_list: account::join(account::split(record.text("iban"))).unwrap_or_default(),
+            payee: text("payee"),
+            bic: text("bic"),
             payment_reference: text("payment_reference"),
+            amount_lines,
+            has_currency_guess,
+            other_days,
+            is_date_typed: record.is_typed("date"),
             asks_transfer: record.text("asks_transfer") == "true",
             is_direct_debit: record.text("direct_debit") == "true",
+            says_direct_debit: record.text("direct_debit") == "true",
             is_paid_by_hand: record.text("direct_debit") == "false",
             is_collection_typed: record.is_typed("direct_debit"),
             guessed,
@@ -313,7 +353,12 @@ impl Document {
             instalments: Vec::new(),
             is_direct_debit: base.is_direct_debit && record.is_typed("direct_debit"),
             // Its shop could add these after the person has checked it.
+            payee: String::new(),
+            bic: String::new(),
             payment_reference: String::new(),
+            amount_lines: Vec::new(),
+            has_currency_guess: false,
+            other_days: None,
             asks_transfer: !base.account_list.is_empty(),
             vat: parse_amount(record.short_text("vat")),
             reference,
@@ -330,6 +375,26 @@ impl Document {
     /// Whether the value of `field` was guessed from the document's text.
     pub fn is_guessed(&self, field: &str) -> bool {
         self.guessed.iter().any(|guessed| guessed == field)
+    }
+
+    /// Whether it was read from prose, and the person has not confirmed it as a whole.
+    pub fn is_prose(&self) -> bool {
+        let fields = ["category", "author", "date", "currency", "iban"];
+        fields.into_iter().any(|field| self.is_guessed(field))
+    }
+
+    /// Whether it states its amount exactly, or the person does.
+    pub fn is_exact(&self) -> bool {
+        !self.is_guessed("amount") && !self.is_guessed("category")
+    }
+
+    /// The field that holds its [`Self::balance`].
+    pub const fn balance_field(&self) -> &'static str {
+        if self.payable.is_some() {
+            "payable"
+        } else {
+            "amount"
+        }
     }
 
     /// Whether its shop added `field` after it had delivered it.
@@ -489,6 +554,14 @@ pub fn parse_amount(text: &str) -> Option<Decimal> {
         .filter(|amount| amount.abs() < 1_000_000_000_000_000_i64.into())
 }
 
+/// Parses a JSON object that maps amounts to their lines.
+fn parse_amount_lines(json: &str) -> Vec<(Decimal, String)> {
+    let entries: BTreeMap<String, String> = serde_json::from_str(json).unwrap_or_default();
+    let parse = |(amount, line): (String, String)| Some((parse_amount(&amount)?, line));
+    let entries = entries.into_iter().take(AMOUNTS_BY_DAY_MAX);
+    entries.filter_map(parse).collect()
+}
+
 /// Parses a JSON object that maps days to amounts. It returns the first of them, in order.
 fn parse_amounts_by_day(json: &str) -> Vec<(Date, Decimal)> {
     let entries: BTreeMap<String, serde_json::Value> =
@@ -505,7 +578,8 @@ fn parse_amounts_by_day(json: &str) -> Vec<(Date, Decimal)> {
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]
 pub struct Confirmations {
     /// The key of each accepted sender, with the accounts of a document that the person checked.
-    /// They are empty where the document named none. It also has each [`Self::part_payment`].
+    /// They are empty where the document named none. It also has each [`Self::part_payment`], and
+    /// how the person said that each sender's bills are to be read.
     pub confirmed: BTreeSet<(String, String)>,
     /// Ids of documents, each with a `transaction` record that did not pay it.
     pub not_paid_by: BTreeSet<(String, String)>,
@@ -520,7 +594,15 @@ impl SingletonRow for Confirmations {
 impl Confirmations {
     /// The entry which says that a `transaction` record paid a part of the document with this id.
     pub fn part_payment(id: &str, record: &str) -> (String, String) {
-        (format!("part of {id}"), record.to_owned())
+        (format!("{PART_PREFIX}{id}"), record.to_owned())
+    }
+
+    /// The id of the document and the `transaction` record of each [`Self::part_payment`].
+    pub fn part_payments(&self) -> impl Iterator<Item = (&str, &str)> {
+        let entries = self
+            .confirmed
+            .range((PART_PREFIX.to_owned(), String::new())..);
+        entries.map_while(|(key, record)| Some((key.strip_prefix(PART_PREFIX)?, record.as_str())))
     }
 
     /// The entry which says that the first `count` instalments of the bill with this id are paid.

@@ -1,10 +1,27 @@
 //! One payment or refund, and what it has in common with a bill.
 
+use std::collections::{BTreeSet, HashMap, HashSet};
+
 use allod_text::account::Account;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::document::Document;
+
+/// The part of the person's payments that matters for bills.
+#[derive(Default)]
+pub struct PaymentHistory {
+    /// The id of each company that was paid, with the accounts that the money went to.
+    pub companies: HashMap<String, BTreeSet<Account>>,
+    /// The ids of the companies that collect their money by direct debit.
+    pub debiting_companies: HashSet<String>,
+    /// Each account that was paid.
+    pub accounts: HashSet<Account>,
+    /// The senders that are the listed domain of a brand that was paid.
+    pub brands: HashSet<String>,
+    /// The payments and refunds that may belong to a bill.
+    pub transactions: Vec<Transaction>,
+}
 
 /// A payment or a refund from the user's own statements. It has no `Debug`, so that it can't reach
 /// a log.
@@ -19,6 +36,8 @@ pub struct Transaction {
     pub original_amount: Option<(Decimal, String)>,
     /// The numbers of bills that its text quotes, made compact.
     pub quoted_numbers: Vec<String>,
+    /// Its description and its reference, in capitals. That of a card payment is left out.
+    pub text: String,
     pub payee: String,
     pub company_id: String,
     /// The bank's texts and the payee's account, made compact.

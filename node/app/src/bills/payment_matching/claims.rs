@@ -9,10 +9,9 @@ use rust_decimal::Decimal;
 use super::ledger::{EARLY_DAYS, Evidence, Settlement};
 use crate::bills::{
     debts::Debt,
-    document::{BILL, DocumentOrigin},
+    document::{BILL, Confirmations, DocumentOrigin},
     instalments::Plan,
-    payment_history::PaymentHistory,
-    transaction::Transaction,
+    transaction::{PaymentHistory, Transaction},
 };
 
 /// A bill on paper may have been paid this long before the person typed it.
@@ -20,7 +19,7 @@ const EARLY_TYPED_DAYS: i64 = 45;
 /// How long after its due day, or after its date if it has none, a payment to its company may
 /// settle a bill.
 const LATE_DAYS: i64 = 60;
-/// The same if no other bill of that company has its amount.
+/// How long such a payment is offered, if no other bill of that company has its amount.
 const LATE_UNIQUE_DAYS: i64 = 365;
 /// The same for a payment of which only the amount fits.
 const LATE_GUESS_DAYS: i64 = 15;
@@ -28,7 +27,7 @@ const LATE_GUESS_DAYS: i64 = 15;
 /// to the due day.
 const NEAR_DAYS: i64 = 7;
 /// The fewest characters of a reference that counts. A shorter one occurs in many labels by chance.
-const REFERENCE_MIN: usize = 6;
+pub(super) const REFERENCE_MIN: usize = 6;
 
 /// The payments, arranged so that each debt looks only at those that may be its own.
 pub(super) struct TransactionIndex<'d> {
@@ -83,25 +82,70 @@ impl<'d> TransactionIndex<'d> {
         }
     }
 
-    /// The payments that may be a debt's, each with the days by which it misses the time to pay.
-    pub(super) fn find_claims(&self, debt: &Debt) -> Vec<(Settlement<'d>, i64)> {
-        let bill = &debt.bill;
-        let named = debt
-            .documents
-            .iter()
-            .filter_map(|document| self.by_record.get(document.paid_by.as_str()).copied());
-        let claim_by_person = |debit| {
-            (
-                Settlement {
-                    transaction: debit,
-                    evidence: Evidence::Person,
-                    is_guess: false,
-                    is_full_amount: false,
-                },
-                0,
-            )
+    /// The payment with this `transaction` record.
+    pub(super) fn find(&self, record: &str) -> Option<&'d Transaction> {
+        self.by_record.get(record).copied()
+    }
+
+    /// The payments that the person named for a debt.
+    pub(super) fn find_named(
+        &self,
+        debt: &Debt,
+        confirmations: &Confirmations,
+    ) -> Vec<Settlement<'d>> {
+        let mut named = Vec::new();
+        for document in &debt.documents {
+            named.push((document.paid_by.clone(), Evidence::Person));
+            let (key, _) = Confirmations::part_payment(&document.id, "");
+            let parts = confirmations.confirmed_lists(&key);
+            named.extend(parts.map(|record| (record.to_owned(), Evidence::Part)));
+        }
+
+        let settle = |(record, evidence): (String, Evidence)| {
+            let is_denied = debt.documents.iter().any(|document| {
+                let entry = (document.id.clone(), record.clone());
+                evidence == Evidence::Part && confirmations.not_paid_by.contains(&entry)
+            });
+            let settlement = Settlement {
+                evidence,
+                ..Settlement::by_company(self.find(&record)?)
+            };
+            (!is_denied).then_some(settlement)
         };
-        let mut claims = named.map(claim_by_person).collect_vec();
+        named.into_iter().filter_map(settle).collect()
+    }
+
+    /// The payments of a debt's amount to its company that quote a number which only it has.
+    pub(super) fn find_second_payments(
+        &self,
+        debt: &Debt,
+    ) -> impl Iterator<Item = &'d Transaction> {
+        let bill = &debt.bill;
+        let own = debt.references().map(|(number, _)| number).unique();
+        own.filter(|number| !self.is_repeated(debt, number))
+            .filter_map(|number| self.by_quote.get(number.as_str()))
+            .flatten()
+            .copied()
+            .filter(move |debit| debit.went_to_account_of(bill) || debit.is_to_company_of(bill))
+            .filter(move |debit| Some(debit.amount) == debt.owed && debit.collected_from.is_none())
+    }
+
+    /// Whether the debt's issuer has this number on another debt too.
+    fn is_repeated(&self, debt: &Debt, number: &str) -> bool {
+        let key = (debt.bill.issuer(), number.to_owned());
+        self.repeated_numbers.contains(&key)
+    }
+
+    /// The payments that may be a debt's, each with the days by which it misses the time to pay.
+    pub(super) fn find_claims(
+        &self,
+        debt: &Debt,
+        confirmations: &Confirmations,
+    ) -> Vec<(Settlement<'d>, i64)> {
+        let bill = &debt.bill;
+        let named = self.find_named(debt, confirmations);
+        let is_explained = named.iter().any(|it| it.evidence == Evidence::Person);
+        let mut claims = named.into_iter().map(|named| (named, 0)).collect_vec();
         let is_new_company = !self.history.companies.contains_key(&bill.company_id);
         let late_days_max = if self.debts_by_amount[&company_and_amount(debt)] > 1 {
             LATE_DAYS
@@ -109,12 +153,13 @@ impl<'d> TransactionIndex<'d> {
             LATE_UNIQUE_DAYS
         };
 
-        if claims.is_empty() {
+        if !is_explained {
             for amount in debt.settling_amounts() {
                 let same_amount = self.by_amount.get(&amount).map_or(&[][..], Vec::as_slice);
                 let reference = debt
                     .references()
                     .map(|(reference, _)| reference)
+                    .filter(|number| !self.is_repeated(debt, number))
                     .find(|number| identifies_one_payment(number, same_amount));
                 let fitting = same_amount
                     .iter()
@@ -131,10 +176,7 @@ impl<'d> TransactionIndex<'d> {
                 let Some(quoting) = self.by_quote.get(reference.as_str()) else {
                     continue;
                 };
-                if self
-                    .repeated_numbers
-                    .contains(&(bill.issuer(), reference.clone()))
-                {
+                if self.is_repeated(debt, &reference) {
                     continue;
                 }
 
@@ -386,7 +428,8 @@ fn match_full_payment<'d>(
     let is_purchase = debit.is_card_payment && days_early <= EARLY_DAYS;
     let is_guess = evidence == Evidence::Nothing
         || debit.went_elsewhere(bill)
-        || days_early > 0 && evidence != Evidence::Reference && !is_purchase;
+        || evidence != Evidence::Reference
+            && (days_early > 0 && !is_purchase || days_late > LATE_DAYS);
     Some((
         Settlement {
             transaction: debit,
