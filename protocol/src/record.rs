@@ -47,6 +47,8 @@ pub(crate) const ID_VERSION: u64 = 1;
 
 /// The source of values that a person typed.
 pub const SOURCE_TYPED: &str = "typed";
+/// The prefix of the source of a value from the person's own export. The file's name follows.
+pub const SOURCE_OWN_EXPORT: &str = "export:";
 /// The prefix of a given value's source. The giver's petname follows.
 pub const SOURCE_GIVEN: &str = "given:";
 

@@ -36,10 +36,10 @@ operations! {
 json_enums! {
     /// Why a file waits.
     ///
-    /// It would change or add to what is `lent`, or it leaves a `question` open, such as the order
-    /// of day and month. Or it was given up: it needed too much `memory` or `time`, it became too
-    /// much `output`, its reader `crashed`, or the node itself stopped, which left it
-    /// `interrupted`.
+    /// It would change any stored value or add to what is lent, which are both called `lent`. Or it
+    /// leaves a `question` open, such as the order of day and month. Or it was given up: it needed
+    /// too much `memory` or `time`, it became too much `output`, its reader `crashed`, or the node
+    /// itself stopped, which left it `interrupted`.
     pub enum CollectWhy {
         Lent,
         Question,

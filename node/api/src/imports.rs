@@ -51,7 +51,7 @@ operations! {
         dry_run: bool,
         /// One card is the person's own: it goes to `contact/me`, where no other one goes
         me: bool,
-        /// Also changes what others have, which else is held back
+        /// Also changes what others have and what the person typed, which else is held back
         yes: bool,
         /// Takes a file that contradicts most known values, which else is refused. `yes` does so
         /// too
@@ -96,7 +96,8 @@ json_structs! {
         stay_removed: u64,
         /// The new and the changed ones, a hundred at most.
         brought: Vec<BroughtJson>,
-        /// What stays as it was. Where others have it, the same request with `yes` changes it.
+        /// What stays as it was. Where others have it or the person typed it, the same request with
+        /// `yes` changes it.
         held_back: Vec<HeldBackJson>,
         /// How much more is held back than listed.
         held_back_more: u64,
@@ -209,11 +210,12 @@ json_structs! {
             if brought.is_new { BroughtState::New } else { BroughtState::Changed }.into(),
     }
 
-    /// A field that would change for a peer who has it, or a record that is about somebody else
-    /// than its row.
+    /// A field that would change for a peer who has it, one that the person typed, or a record that
+    /// is about somebody else than its row.
     #[derive(Clone)]
     pub struct HeldBackJson from held: HeldBackView {
         path: String,
+        /// Empty if nobody has it, and it waits because it is the person's own.
         peer: String,
         /// Its value, `null` if it has none.
         now: Value = held.current.into_field(),
@@ -301,5 +303,6 @@ fn file_name(source: &str) -> Option<&str> {
     source
         .strip_prefix("import:")
         .or_else(|| source.strip_prefix("collected:"))
+        .or_else(|| source.strip_prefix("export:"))
         .filter(|name| !name.is_empty())
 }

@@ -3,7 +3,9 @@
 
 use std::path::PathBuf;
 
-use allod_api::{AddFolder, ListFolderOffers, ListFolders, RemoveFolder, RetryFile};
+use allod_api::{
+    AddFolder, CollectWaitingJson, ListFolderOffers, ListFolders, RemoveFolder, RetryFile,
+};
 use clap::Subcommand;
 
 use crate::{
@@ -91,22 +93,26 @@ async fn list(session: &Session, page: &PagingArgs) -> CliResult {
         if !folder.readable {
             print_message(msg!("collect-unreadable", folder = &folder.folder))?;
         }
-        for waiting in &folder.waiting {
-            let is_given_up = waiting.why.is_given_up();
-            let name = match &waiting.inside {
-                Some(inside) if is_given_up => format!("{} ({inside})", waiting.file),
-                _ => waiting.file.clone(),
-            };
-            print_message(msg!(waiting.why.message_id(), file = name))?;
-            let advice = if is_given_up {
-                "collect-again"
-            } else {
-                "collect-by-hand"
-            };
-            print_message(msg!(advice, file = &waiting.file))?;
-        }
+        folder.waiting.iter().try_for_each(print_waiting_file)?;
     }
 
     print_next_page_hint(pages.next_cursor());
     Ok(())
+}
+
+/// Says why a collected file waits, and what to do about it.
+pub fn print_waiting_file(waiting: &CollectWaitingJson) -> CliResult {
+    let is_given_up = waiting.why.is_given_up();
+    let name = match &waiting.inside {
+        Some(inside) if is_given_up => format!("{} ({inside})", waiting.file),
+        _ => waiting.file.clone(),
+    };
+    print_message(msg!(waiting.why.message_id(), file = name))?;
+
+    let advice = if is_given_up {
+        "collect-again"
+    } else {
+        "collect-by-hand"
+    };
+    print_message(msg!(advice, file = &waiting.file))
 }

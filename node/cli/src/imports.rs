@@ -104,8 +104,8 @@ pub async fn import(
     Ok(())
 }
 
-/// Handles the values that were not imported because the change would reach a peer. At a terminal
-/// it asks whether to import them, and otherwise it says how to.
+/// Handles the values that were not imported because they are lent or typed. At a terminal it asks
+/// whether to import them, and otherwise it says how to.
 async fn resolve_held_back(
     batch: &ImportBatch<'_>,
     args: &ImportArgs,
@@ -167,9 +167,12 @@ fn count_released(totals: &mut ImportedJson, released: Vec<BroughtJson>) {
     }
 }
 
-/// Shows which peers would get other values, and asks.
+/// Shows which values would change, and for which peers, and asks.
 async fn confirm_held_back(held: &[HeldBackJson], more: u64, heading: &str) -> CliResult<bool> {
     eprint_line(&render_held_back(held, more, heading, ""));
+    if held.iter().all(|held| held.peer.is_empty()) {
+        return ask_yes_no("import-replace-ask").await;
+    }
     ask_yes_no(msg!("import-reach-ask", ..affected_peer_facts(held))).await
 }
 
@@ -202,6 +205,7 @@ fn rebuild_command_line(args: &ImportArgs) -> String {
 fn affected_peer_facts(held: &[HeldBackJson]) -> Facts {
     let names = held
         .iter()
+        .filter(|held| !held.peer.is_empty())
         .map(|held| plain(&held.peer))
         .sorted()
         .dedup()
@@ -209,27 +213,46 @@ fn affected_peer_facts(held: &[HeldBackJson]) -> Facts {
     facts!(count = names.len(), peers = names.join(", "))
 }
 
-/// Renders the held-back changes as a table below the message `id`, which may suggest the command
-/// line `again`. `more` counts the changes that the node did not list.
-fn render_held_back(held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
-    let table = tabulate(held.iter().take(HELD_BACK_SHOWN), |held| {
-        row! {
-            "column-path" => held.path,
-            "column-now" => value_text(&held.now),
-            "column-then" => value_text(&held.then),
-            "column-peer" => held.peer,
-        }
-    });
+/// Renders the held-back changes: the lent values as a table below the message `id`, and then those
+/// that are only the person's own. The messages may suggest the command line `again`. `more` counts
+/// the changes that the node did not list.
+fn render_held_back(held: &[HeldBackJson], mut more: u64, id: &str, again: &str) -> String {
+    let own_id = if id == "import-held-back" {
+        "import-own-held-back"
+    } else {
+        "import-would-replace-own"
+    };
+    let (own, lent): (Vec<&HeldBackJson>, Vec<&HeldBackJson>) =
+        held.iter().partition(|held| held.peer.is_empty());
 
-    let more = (held.len().saturating_sub(HELD_BACK_SHOWN)) as u64 + more;
-    let mut lines = vec![
-        translate(msg!(id, again, ..affected_peer_facts(held))),
-        render_table(table),
-    ];
+    let mut lines = Vec::new();
+    for (id, changes) in [(id, lent), (own_id, own)] {
+        if changes.is_empty() {
+            continue;
+        }
+
+        more += changes.len().saturating_sub(HELD_BACK_SHOWN) as u64;
+        let shown = changes.into_iter().take(HELD_BACK_SHOWN);
+        lines.push(translate(msg!(id, again, ..affected_peer_facts(held))));
+        lines.push(render_table(tabulate(shown, held_back_row)));
+    }
+
     if more > 0 {
         lines.push(translate(msg!("import-and-more", count = more)));
     }
     lines.join("\n")
+}
+
+fn held_back_row(held: &HeldBackJson) -> Row {
+    let mut row: Row = row! {
+        "column-path" => held.path,
+        "column-now" => value_text(&held.now),
+        "column-then" => value_text(&held.then),
+    };
+    if !held.peer.is_empty() {
+        row.extend(row! { "column-peer" => held.peer });
+    }
+    row
 }
 
 /// Returns where and why a part was skipped, in the reader's language. Messages that only a newer

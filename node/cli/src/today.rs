@@ -1,11 +1,12 @@
 //! The command `today`, which shows what waits for the user, the most urgent first.
 
 use allod_api::{
-    AskJson, AskWay, BreachJson, CollectedStatementJson, ContractJson, DocumentJson, GiftJson,
-    INVOICE_KIND, ListAsks, ListBreaches, ListContracts, ListDocuments, ListGifts, ListPeers,
-    ListRights, ListThreads, ListUndeliveredRevocations, ListUpgradeNotes, PeerJson, RequestJson,
-    ShowBackups, ShowCheckout, ShowCustomerNews, ShowOwed, ShowPeer, ShowStatements, ShowStatus,
-    StatementsJson, StatusJson, ThreadJson, UndeliveredPeerJson, UpgradeNoteJson,
+    AskJson, AskWay, BreachJson, CollectWaitingJson, CollectedStatementJson, ContractJson,
+    DocumentJson, GiftJson, INVOICE_KIND, ListAsks, ListBreaches, ListContracts, ListDocuments,
+    ListFolders, ListGifts, ListPeers, ListRights, ListThreads, ListUndeliveredRevocations,
+    ListUpgradeNotes, PeerJson, RequestJson, ShowBackups, ShowCheckout, ShowCustomerNews, ShowOwed,
+    ShowPeer, ShowStatements, ShowStatus, StatementsJson, StatusJson, ThreadJson,
+    UndeliveredPeerJson, UpgradeNoteJson,
 };
 use allod_messages::{
     insights::figures::{CONTRACT_NEAR_DAYS, days_until},
@@ -16,7 +17,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 
 use crate::{
-    asks, bills, breaches, gifts, insights, node,
+    asks, bills, breaches, collect, gifts, insights, node,
     peers::{descriptions::print_undelivered_revocation, doubts::print_doubts},
     rights,
     terminal::{
@@ -41,6 +42,8 @@ pub struct TodayJson {
     statements: StatementsJson,
     /// The collected statements that wait for the person's yes.
     collected_statements: Vec<CollectedStatementJson>,
+    /// The files in collected folders that wait until the person imports them.
+    waiting_files: Vec<CollectWaitingJson>,
     /// The bills that the person has to pay by hand.
     bills: Vec<DocumentJson>,
     /// The bills that are in no total until the person has looked at them, and the mails and files
@@ -81,7 +84,11 @@ pub async fn today(session: &Session, _: NoArgs) -> CliResult {
     let has_backup_problem = print_backup_problem(session).await?;
     let needs_upload = status.kind == NodeKind::Company && print_checkout_problem(session).await?;
     let has_statement_news = print_statements(&today)?;
+    for file in &today.waiting_files {
+        collect::print_waiting_file(file)?;
+    }
     let mut is_first = !has_backup_problem
+        && today.waiting_files.is_empty()
         && !needs_upload
         && !has_statement_news
         && today.doubted.is_empty()
@@ -160,6 +167,9 @@ async fn fetch(session: &Session, status: &StatusJson) -> CliResult<TodayJson> {
     today.breaches.retain(|breach| !breach.done);
     today.statements = session.call(ShowStatements::new()).await?;
     today.collected_statements = session.call(ShowOwed::new()).await?.statements;
+    for folder in session.call(ListFolders::new()).await?.items {
+        today.waiting_files.extend(folder.waiting);
+    }
     let unpaid = session.call(ListDocuments::new().due(true)).await?.items;
     (today.bills, today.bills_to_check) = unpaid.into_iter().partition(DocumentJson::is_owed);
     today.bills.retain(|bill| !bill.direct_debit);

@@ -95,6 +95,7 @@ pub fn file_of_source(source: &str) -> Option<&str> {
     source
         .strip_prefix("import:")
         .or_else(|| source.strip_prefix(COLLECTED_PREFIX))
+        .or_else(|| source.strip_prefix(allod_protocol::record::SOURCE_OWN_EXPORT))
 }
 
 /// The folder of an imported file. An answer to a letter is imported as `COMPANY/FILE`.

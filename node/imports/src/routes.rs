@@ -47,7 +47,7 @@ use allod_protocol::{
     },
     operations::import::ListImports as ListImportsTask,
     sharing::summary::Summary,
-    step::command::{self, Consent, FieldView, GrantState, Mode},
+    step::command::{self, Consent, FieldView, GrantState, ImportOrigin, Mode},
 };
 
 use self::writing::append_held_back;
@@ -90,8 +90,8 @@ fn skipped_json(skipped: Skipped) -> SkippedJson {
 /// - `from` names the company that sent the file, which is then trusted less.
 /// - `number` names the column with customer numbers, by which rows are linked to customers.
 /// - `me` says that one card in the file is the person's own.
-/// - `yes` allows changes to lent values. It and `replace` both accept a file that contradicts the
-///   stored values.
+/// - `yes` allows changes to lent and typed values. It and `replace` both accept a file that
+///   contradicts the stored values.
 /// - `ask` and `ask_number` may return a question about a table instead of importing it.
 ///
 /// A file from the originals of an Allod export is stored without being parsed.
@@ -119,12 +119,16 @@ async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply
         return Err(bad_parameter("number", "does not go with about"));
     }
 
-    let writer = ImportWriter {
+    let mut writer = ImportWriter {
         name: name.clone(),
         import,
         dry_run,
         may_change_lent: yes,
-        is_collected: false,
+        origin: match from {
+            Some(_) => ImportOrigin::Received,
+            None => ImportOrigin::Chosen,
+        },
+        is_own_export: false,
         allowed: request.allow,
     };
     if from.is_none() && export::is_original(&name) {
@@ -157,6 +161,8 @@ async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply
         Some(table) if request.ask => return Err(ImportError::Unsure(Box::new(table)).into()),
         table => table,
     };
+
+    writer.is_own_export = has_own_card && format == Format::Allod;
 
     let kinds = records.kinds();
     // The answer counts this file if it is a document, but neither a bill nor a credit note.

@@ -100,7 +100,7 @@ node-import-nothing = { $has-skip ->
     .try = open the file to see what’s in it, or set its format with --format
 cli-file-too-large = { $path } is too large. The limit is { $mebibytes } MiB.
     .try = split the file, and import the parts one at a time
-cli-import-held-back = The details you lend weren’t changed.
+cli-import-held-back = The details you typed or lend weren’t changed.
     .try = the same command with --yes
 cli-import-skipped = { $count } { $count ->
     [one] part was
@@ -371,6 +371,8 @@ import-held-back = These weren’t changed, because { $peers } { $count ->
     [one] has
    *[other] have
  } them. To change them too: { $again } --yes
+import-own-held-back = These weren’t changed, because they’re your own values. To replace them: { $again } --yes
+import-would-replace-own = This would replace your own values:
 import-undo-held-back = These weren’t undone, because { $peers } { $count ->
     [one] has
    *[other] have
@@ -617,8 +619,8 @@ help-import-me = Save your own card from the file as contact/me
 help-import-dry-run = Show what would happen without saving anything
 help-import-strict = Exit with code 1 if something was left out or held back
 help-import-undo = Undo an import, except for what has changed since; allod import list lists the ids
-help-import-yes = Also change details that you lend, and replace values that the file contradicts
-help-import-more = Importing a file again changes nothing. Allod asks before it changes anything that you lend. Without a terminal, it leaves those details as they are and lists them in held_back. Add --yes to change them.
+help-import-yes = Also change details that you typed or lend, and replace values that the file contradicts
+help-import-more = Importing a file again changes nothing. Allod asks before it changes anything that you typed or lend. Without a terminal, it leaves those details as they are and lists them in held_back. Add --yes to change them.
 help-import-list = List the files you’ve imported, newest first
 help-import-format = Read it in this format, such as csv or ofx [default: detect it]
 help-import-how = Show where to get these files: bank, contacts, energy, calendar, orders, health or mail

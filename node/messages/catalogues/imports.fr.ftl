@@ -100,7 +100,7 @@ node-import-nothing = { $has-skip ->
     .try = ouvrir le fichier pour voir ce qu’il contient, ou nommer son format avec --format
 cli-file-too-large = { $path } est trop gros. Le maximum est de { $mebibytes } Mio.
     .try = découper le fichier, puis importer les parties une à une
-cli-import-held-back = Les informations que vous prêtez n’ont pas été modifiées.
+cli-import-held-back = Les informations que vous avez saisies ou que vous prêtez n’ont pas été modifiées.
     .try = la même commande avec --yes
 cli-import-skipped = { $count } { $count ->
     [one] partie a été ignorée
@@ -369,6 +369,8 @@ import-held-back = Ces valeurs restent comme avant, car { $peers } les { $count 
     [one] a
    *[other] ont
  }. Pour les changer aussi : { $again } --yes
+import-own-held-back = Ces valeurs restent comme avant, car ce sont les vôtres. Pour les remplacer : { $again } --yes
+import-would-replace-own = Cela remplacerait vos propres valeurs :
 import-undo-held-back = Ces valeurs restent, car { $peers } les { $count ->
     [one] a
    *[other] ont
@@ -616,8 +618,8 @@ help-import-me = Enregistrer votre propre carte dans contact/me
 help-import-dry-run = Montrer ce qui se passerait, sans rien enregistrer
 help-import-strict = Sortir avec le code 1 si quelque chose a été laissé de côté ou retenu
 help-import-undo = Annuler un import, sauf ce qui a changé depuis ; allod import list donne les identifiants
-help-import-yes = Changer aussi les informations que vous prêtez, et remplacer les valeurs que le fichier contredit
-help-import-more = Importer de nouveau un fichier ne crée pas de doublons. Allod demande votre accord avant de modifier une information prêtée. Sans terminal, il la laisse telle quelle et la signale dans held_back. Ajoutez --yes pour la modifier.
+help-import-yes = Changer aussi les informations saisies ou prêtées, et remplacer les valeurs que le fichier contredit
+help-import-more = Importer de nouveau un fichier ne crée pas de doublons. Allod demande votre accord avant de modifier une information saisie ou prêtée. Sans terminal, il la laisse telle quelle et la signale dans held_back. Ajoutez --yes pour la modifier.
 help-import-list = Lister les fichiers importés, du plus récent au plus ancien
 help-import-format = Le lire dans ce format, par exemple csv ou ofx [par défaut : détection automatique]
 help-import-how = Dire où trouver ces fichiers : bank, contacts, energy, calendar, orders, health ou mail

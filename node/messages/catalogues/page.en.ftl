@@ -324,8 +324,8 @@ page-import-changed = Changed
 page-import-before = Unchanged
 page-import-left-out = Skipped or worth checking
 page-import-held = { $count ->
-    [one] One value differs from what others have. It stays until you choose.
-   *[other] { $count } values differ from what others have. They stay until you choose.
+    [one] One value differs from what you typed or lend. It stays until you choose.
+   *[other] { $count } values differ from what you typed or lend. They stay until you choose.
  }
 page-import-unnamed = a file
 page-held-title = Which is right?
@@ -334,6 +334,7 @@ page-held-have = Current · { $peers } { $count ->
     [one] has it.
    *[other] have it.
  }
+page-held-own = Current
 page-held-get = { $peers } would get it too.
 page-held-kept = { $count ->
         [0] Nothing has changed.

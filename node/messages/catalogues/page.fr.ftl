@@ -324,8 +324,8 @@ page-import-changed = Modifié
 page-import-before = Inchangé
 page-import-left-out = Laissé de côté ou à vérifier
 page-import-held = { $count ->
-    [one] Une valeur diffère de celle que d’autres ont. Elle reste en place jusqu’à votre choix.
-   *[other] { $count } valeurs diffèrent de celles que d’autres ont. Elles restent en place jusqu’à votre choix.
+    [one] Une valeur diffère de celle que vous avez saisie ou prêtée. Elle reste en place jusqu’à votre choix.
+   *[other] { $count } valeurs diffèrent de celles que vous avez saisies ou prêtées. Elles restent en place jusqu’à votre choix.
  }
 page-import-unnamed = un fichier
 page-held-title = Quelle valeur garder ?
@@ -334,6 +334,7 @@ page-held-have = Actuelle · { $peers } { $count ->
     [one] l’a.
    *[other] l’ont.
  }
+page-held-own = Actuelle
 page-held-get = Serait aussi envoyé à { $peers }.
 page-held-kept = { $count ->
         [0] Tout reste comme avant.

@@ -2,9 +2,10 @@
 //!
 //! An import must never send a peer a wrong value. `matching` matches each item to a record, and
 //! `field_groups` matches each value to a field. A value that the previous import also had does not
-//! undo the person's edits (`record::import_digests`). A change to a lent field waits for the
-//! person's consent (`holders`). On a company's node a row never writes to a record about somebody
-//! else, even with consent, and never brings back what a customer had erased (`erased`).
+//! undo the person's edits (`record::import_digests`). A change to a lent field (`holders`) or to a
+//! typed one waits for the person's consent, and so does any change by a collected file. On a
+//! company's node a row never writes to a record about somebody else, even with consent, and never
+//! brings back what a customer had erased (`erased`).
 //!
 //! A large file is planned first (`plan`), which settles most of its items without matching them.
 
@@ -43,16 +44,16 @@ use crate::{
         subject,
     },
     record::{
-        self, Counts, RecordRow, SOURCE_TYPED,
+        self, Counts, RecordRow, SOURCE_OWN_EXPORT, SOURCE_TYPED,
         import_digests::ImportDigests,
         writing::{RecordEditor, Tombstones, add_to_counts},
     },
     sharing::gift,
     step::{
         command::{
-            AboutOtherView, Consent, HeldBackView, ImportItem, ImportPage, ImportProgress,
-            ImportedRecordView, ImportedView, PlannedRecord, RecordSubject, RemovedField,
-            WrittenField,
+            AboutOtherView, Consent, HeldBackView, ImportItem, ImportOrigin, ImportPage,
+            ImportProgress, ImportedRecordView, ImportedView, PlannedRecord, RecordSubject,
+            RemovedField, WrittenField,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -115,6 +116,10 @@ pub struct Import {
     source: String,
     dry_run: bool,
     consent: Consent,
+    origin: ImportOrigin,
+    has_whole_records: bool,
+    /// Whether values from the person's own export count as typed, since any of them may have been.
+    keeps_exported: bool,
     own_card: RecordPath,
     own_card_tag: [u8; 16],
     /// Whether the file is the person's own card.
@@ -147,10 +152,19 @@ impl Import {
             mut source,
             dry_run,
             consent,
+            origin,
+            has_whole_records,
             is_me,
             progress: so_far,
             ..
         } = page;
+
+        // Tallies of mail, daily figures and a company's lists change with each import, and would
+        // be questions for ever.
+        let keeps_exported = origin == ImportOrigin::Chosen
+            && !has_whole_records
+            && !source.starts_with(SOURCE_OWN_EXPORT)
+            && !subject::is_company(tx)?;
 
         // The source is stored with every field, so it is truncated.
         source.truncate(source.floor_char_boundary(SOURCE_MAX_BYTES));
@@ -169,6 +183,9 @@ impl Import {
             source,
             dry_run,
             consent,
+            origin,
+            has_whole_records,
+            keeps_exported,
             own_card: own_card_path(),
             own_card_tag: tx.record_tag(&own_card_path()),
             is_me,
@@ -240,7 +257,7 @@ impl Import {
 
         let name = self.listed_name(&item);
         let record = matched.record.clone();
-        if matched.stays_removed {
+        if self.stays_removed(tx, &item, &matched)? {
             self.result.view.stay_removed += 1;
             return Ok(ItemResult::unchanged(record, name));
         }
@@ -308,6 +325,25 @@ impl Import {
             None => None,
         };
         Ok((matched, subject))
+    }
+
+    /// Whether the item is a record that the person removed, and that does not come back. A
+    /// document is known by its content, so another name or mail is nothing new about it. It comes
+    /// back exactly if the person chooses its file.
+    fn stays_removed(
+        &self,
+        tx: &Tx<'_>,
+        item: &ImportItem,
+        matched: &MatchedRecord,
+    ) -> StoreResult<bool> {
+        let identifier = item.identity.source_id.as_ref();
+        let is_document = identifier.is_some_and(|given| given.starts_with("sha256:"));
+        if !is_document || matched.row.is_some() {
+            return Ok(matched.stays_removed);
+        }
+
+        let was_removed = !ImportDigests::load(tx, matched.tag)?.is_empty();
+        Ok(was_removed && self.origin != ImportOrigin::Chosen)
     }
 
     /// Whether an item may write to an existing record that is about `old_subject`, although the
@@ -399,11 +435,11 @@ impl Import {
         // A card is complete, so a missing field was removed. A table's row holds only some fields.
         let identifier = item.identity.source_id.as_ref();
         let is_card = identifier.is_some_and(|given| given.starts_with("uid:"));
-        let is_complete = is_card && matched.is_known_by_identifier;
+        let is_complete = self.has_whole_records || (is_card && matched.is_known_by_identifier);
 
         let existing = StoredRecord { tx, writing };
         let groups = field_groups::arrange(&matched.record.kind, item.fields, &existing)?;
-        let mut missing = writing.missing_fields(&groups, &self.source);
+        let mut missing = writing.missing_fields(&groups, &self.source, self.has_whole_records);
 
         let mut changes = FieldChanges::default();
         for FieldGroup { id: group, fields } in groups {
@@ -535,8 +571,8 @@ impl Import {
     }
 
     /// Writes `new_values` and removes the `obsolete` fields of one group, such as an address, and
-    /// adds that to `changes`. If a peer would see any of it and the user has not consented, the
-    /// whole group is held back and reported instead.
+    /// adds that to `changes`. If any of it needs a consent that the user has not given, the whole
+    /// group is held back and reported instead.
     fn change_group(
         &mut self,
         tx: &mut Tx<'_>,
@@ -552,9 +588,9 @@ impl Import {
         // A record that never existed cannot be lent.
         let may_be_lent = !writing.is_new || self.tombstones == Tombstones::Possible;
         if self.consent == Consent::Missing && may_be_lent {
-            let lent_changes = self.find_lent_changes(tx, writing, &new_values, &obsolete)?;
-            if !lent_changes.is_empty() {
-                report_held_back(&mut self.result.view, lent_changes);
+            let held = self.find_held_changes(tx, writing, &new_values, &obsolete)?;
+            if !held.is_empty() {
+                report_held_back(&mut self.result.view, held);
                 return Ok(());
             }
         }
@@ -583,9 +619,23 @@ impl Import {
         Ok(())
     }
 
-    /// Lists the writes and removals that would reach a peer through a grant, once for each such
-    /// peer, with the current and the proposed value.
-    fn find_lent_changes(
+    /// Whether the field has a value that this import may not replace or remove without consent,
+    /// even if it is not lent.
+    fn is_protected(&self, writing: &RecordEditor<'_>, name: &FieldName) -> bool {
+        let Ok(index) = writing.search(name) else {
+            return false;
+        };
+
+        let source = writing.row.fields[index].source.as_str();
+        self.origin == ImportOrigin::Collected
+            || source == SOURCE_TYPED
+            || (self.keeps_exported && source.starts_with(SOURCE_OWN_EXPORT))
+    }
+
+    /// Lists the writes and removals of one group that need consent, with the current and the
+    /// proposed value. One that would reach peers is listed once for each. If the group would lose a
+    /// protected value, its other changes are listed too, without a peer.
+    fn find_held_changes(
         &mut self,
         tx: &Tx<'_>,
         writing: &RecordEditor<'_>,
@@ -594,20 +644,31 @@ impl Import {
     ) -> StepResult<Vec<HeldBackView>> {
         let writes = new_values.iter().map(|(name, value)| (name, Some(value)));
         let removals = obsolete.iter().map(|name| (name, None));
+        let changes: Vec<_> = writes.chain(removals).collect();
+        let loses_protected = changes
+            .iter()
+            .any(|(name, _)| self.is_protected(writing, name));
 
-        let mut lent_changes = Vec::new();
-        for (name, new_value) in writes.chain(removals) {
+        let mut held = Vec::new();
+        for (name, new_value) in changes {
             let path = writing.record.field(name.clone());
             let field = if writing.search(name).is_ok() {
                 FieldIs::Existing
             } else {
                 FieldIs::New
             };
-            for peer in self
+            let mut peers = self
                 .holders
-                .affected_petnames(tx, &path, field, HELD_BACK_MAX)?
-            {
-                lent_changes.push(HeldBackView {
+                .affected_petnames(tx, &path, field, HELD_BACK_MAX)?;
+
+            // A label such as `phone.property` goes with its value, and is no question of its own.
+            let is_label = name.as_str().contains('.') && !self.is_protected(writing, name);
+            if peers.is_empty() && loses_protected && !is_label {
+                peers.push(String::new());
+            }
+
+            for peer in peers {
+                held.push(HeldBackView {
                     path: path.clone(),
                     peer,
                     current: writing.value(tx, name)?,
@@ -615,7 +676,7 @@ impl Import {
                 });
             }
         }
-        Ok(lent_changes)
+        Ok(held)
     }
 
     /// Counts an imported record, and lists it if it is new or changed.
@@ -806,14 +867,15 @@ impl RecordEditor<'_> {
 
     /// The record's fields that an earlier file with the same extension as `source` wrote, and that
     /// the item's `groups` lack, by group. Fields that the user typed are left out. It is empty for
-    /// all kinds but contacts.
+    /// all kinds but contacts. If the item `is_whole`, any kind and any earlier file count.
     fn missing_fields(
         &self,
         groups: &[FieldGroup],
         source: &str,
+        is_whole: bool,
     ) -> BTreeMap<GroupId, Vec<FieldName>> {
         let mut missing: BTreeMap<GroupId, Vec<FieldName>> = BTreeMap::new();
-        if !field_groups::has_lists(&self.record.kind) {
+        if !is_whole && !field_groups::has_lists(&self.record.kind) {
             return missing;
         }
 
@@ -824,7 +886,7 @@ impl RecordEditor<'_> {
             .collect();
         for field in &self.row.fields {
             let is_from_same_type = field.source != SOURCE_TYPED
-                && file_extension(&field.source) == file_extension(source);
+                && (is_whole || file_extension(&field.source) == file_extension(source));
             if is_from_same_type && !in_item.contains(&field.name) {
                 let group = GroupId::of_field(&self.record.kind, &field.name);
                 missing.entry(group).or_default().push(field.name.clone());

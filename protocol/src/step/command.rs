@@ -182,15 +182,31 @@ pub struct ImportPage {
     pub source: String,
     /// Says what would happen, and writes nothing.
     pub dry_run: bool,
-    /// Whether lent fields may change. If not, those changes are held back.
+    /// Whether lent and typed values may change. If not, those changes are held back.
     pub consent: Consent,
+    /// How the file came.
+    pub origin: ImportOrigin,
+    /// Each item has all fields of its record, so that imported fields which it lacks are removed.
+    pub has_whole_records: bool,
     /// The file's single record is the person's own. Only such a record goes to `contact/me`.
     pub is_me: bool,
     /// The state that the previous page returned.
     pub progress: ImportProgress,
 }
 
-/// Whether our person agreed to change values that others hold.
+/// How a file came, which decides what it may change.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
+pub enum ImportOrigin {
+    /// It came by mail, or as a company's answer.
+    #[default]
+    Received,
+    /// The person chose it. If it is a document that they removed, it comes back.
+    Chosen,
+    /// It appeared in a collected folder. It only adds, and each change is held back.
+    Collected,
+}
+
+/// Whether our person agreed to change values that others hold, or that they typed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Consent {
     /// They were not asked, or said no.

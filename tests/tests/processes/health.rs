@@ -174,9 +174,13 @@ fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
     )
     .unwrap();
     ana.run(&format!("import folder add {}", folder.display()));
-    until("it is collected", 60, || {
-        figures(&ana, "steps --by day") == "2 steps 4050"
+    until("its change of a day waits", 60, || {
+        ana.items("import folder list")[0]["waiting"][0].is_object()
     });
+    assert_eq!(figures(&ana, "steps --by day"), "2 steps 4000");
+    ana.run(&format!("import {}/export.zip", folder.display()));
+    assert_eq!(figures(&ana, "steps --by day"), "2 steps 4050");
+    assert!(ana.items("import folder list")[0]["waiting"][0].is_null());
 
     let names = pair(&ana, &shop);
     let walks = ana.items("data query 'SELECT id FROM health WHERE unit = measure'");

@@ -147,12 +147,11 @@ fn an_original_comes_back_from_the_page_an_export_and_a_backup_and_leaves_with_i
         [has(&ana, bill.as_bytes()), has(&ana, b"A passport")],
         [false; 2]
     );
-    ana.run(&import);
-    assert_eq!(
-        rows_of_files(&mut ana),
-        [1, 1],
-        "a removed document stays removed, and the picture stays"
-    );
+    assert_eq!(rows_of_files(&mut ana), [1, 1], "the picture stays");
+
+    ana.start();
+    assert_eq!(ana.run(&import)["new"], 1, "she brings it back");
+    assert!(has(&ana, bill.as_bytes()));
 }
 
 #[test]

@@ -201,7 +201,9 @@ fn describe_source(source: &str) -> String {
     match source.split_once(':') {
         Some(("peer", name)) => name.to_owned(),
         Some(("given", name)) => translate(msg!("source-given-by", name)),
-        Some(("import" | "collected", name)) => translate(msg!("source-import-of", name)),
+        Some(("import" | "collected" | "export", name)) => {
+            translate(msg!("source-import-of", name))
+        }
         None if source == SOURCE_COMPUTED => translate("source-computed"),
         None if source == SOURCE_TYPED => translate("source-typed"),
         _ => plain(source),

@@ -1,7 +1,7 @@
 //! Writes the records of one file, in pages of one engine step each. Only two pages are decoded at a
 //! time: one while the engine works on the other.
 
-use allod_api::{ImportedJson, SUMMED_RECORDS_MAX, SkippedJson, convert_all};
+use allod_api::{ImportedJson, SUMMED_RECORDS_MAX, SkippedJson, convert_all, file_format::Format};
 use allod_app::{
     books,
     server::{Api, Reply},
@@ -20,9 +20,10 @@ use allod_protocol::{
         limits::{HELD_BACK_MAX, IMPORT_LISTED_MAX, IMPORT_STEPS_MIN},
     },
     operations::import::{Plan, TagItems},
+    record::SOURCE_OWN_EXPORT,
     step::command::{
         self, AboutOtherView, Consent, ErasedRowView, HeldBackView, ImportCounts, ImportItem,
-        ImportPage, ImportProgress, ImportedView, PlannedRecord,
+        ImportOrigin, ImportPage, ImportProgress, ImportedView, PlannedRecord,
     },
 };
 use futures::future::join;
@@ -44,10 +45,11 @@ pub struct ImportWriter {
     pub name: String,
     pub import: Option<ImportId>,
     pub dry_run: bool,
-    /// Whether values that peers hold may change.
+    /// Whether values that peers hold, or that the person typed, may change.
     pub may_change_lent: bool,
-    /// Whether Allod took the file from a collected folder by itself.
-    pub is_collected: bool,
+    pub origin: ImportOrigin,
+    /// Whether it is an export that the person has called their own.
+    pub is_own_export: bool,
     /// The records and customer numbers that come in although a customer had them erased.
     pub allowed: Vec<String>,
 }
@@ -89,6 +91,7 @@ impl ImportWriter {
         let mut whole_max = None;
         let mut page = take_page(&records, &mut rest, whole_max);
         while !page.items.is_empty() {
+            page.has_whole_records = format == Format::AppleHealth.as_str();
             let writing = self.write_page(api, page, &mut total);
             let decoding = async { take_page(&records, &mut rest, whole_max) };
             let (were_whole, next_page) = join(writing, decoding).await;
@@ -142,14 +145,17 @@ impl ImportWriter {
         total: &mut ImportedView,
     ) -> Reply<bool> {
         let page = ImportPage {
-            source: if self.is_collected {
+            source: if self.origin == ImportOrigin::Collected {
                 format!("{COLLECTED_PREFIX}{}", self.name)
+            } else if self.is_own_export {
+                format!("{SOURCE_OWN_EXPORT}{}", self.name)
             } else if self.name.is_empty() {
                 SOURCE.to_owned()
             } else {
                 format!("{SOURCE}:{}", self.name)
             },
             dry_run: self.dry_run,
+            origin: self.origin,
             consent: if self.may_change_lent {
                 Consent::Given
             } else {
@@ -214,9 +220,8 @@ fn skipped_erased(row: ErasedRowView) -> SkippedJson {
     })
 }
 
-/// Appends one page's held-back changes, which would alter lent values and lack consent, to
-/// `listed`, up to [`HELD_BACK_MAX`]. Those that don't fit are added to the count `unlisted`, and
-/// so is `page_unlisted`, which the page itself left out.
+/// Appends one page's held-back changes to `listed`, up to [`HELD_BACK_MAX`]. Those that don't fit
+/// are added to the count `unlisted`, and so is `page_unlisted`, which the page itself left out.
 pub(super) fn append_held_back(
     listed: &mut Vec<HeldBackView>,
     unlisted: &mut u64,

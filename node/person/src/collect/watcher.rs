@@ -1,9 +1,9 @@
 //! The daemon's task that scans the collected folders while the node is unlocked.
 //!
 //! Anybody can get a file into a downloads folder, so such a file may do less than one that the
-//! person names. It never changes what is lent, adds nothing to a column that is lent, and is never
-//! taken as an export of Allod, which could write any record. Its values have a source of their
-//! own, so that they change no bill without the person.
+//! person names. It replaces and removes no value, adds nothing to a column that is lent, and is
+//! never taken as an export of Allod, which could write any record. Its values have a source of
+//! their own, so that they change no bill without the person.
 //!
 //! A file is noted as given up before it is read, and marked as read after its records are durable.
 //! If the node stops in between, the file waits for the person, so no file can stop the node at
@@ -42,7 +42,7 @@ use allod_imports::{
 use allod_platform::file::being_written;
 use allod_protocol::{
     model::{path::Kind, refusal::Code},
-    step::command::Consent,
+    step::command::{Consent, ImportOrigin},
 };
 use tokio::sync::Notify;
 
@@ -581,7 +581,8 @@ impl<'a> FolderScan<'a> {
             import: import.id.clone().map(parse_import_id).transpose()?,
             dry_run,
             may_change_lent: false,
-            is_collected: true,
+            origin: ImportOrigin::Collected,
+            is_own_export: false,
             allowed: Vec::new(),
         };
         let imported = match original {
@@ -602,8 +603,8 @@ impl<'a> FolderScan<'a> {
         }
 
         let has_changes = imported.new + imported.changed > 0;
-        let touches_lent_data = !imported.held_back.is_empty() || (dry_run && has_changes);
-        Ok(touches_lent_data.then_some(CollectWhy::Lent))
+        let needs_consent = !imported.held_back.is_empty() || (dry_run && has_changes);
+        Ok(needs_consent.then_some(CollectWhy::Lent))
     }
 
     fn has_capacity_for(&self, records: usize) -> bool {

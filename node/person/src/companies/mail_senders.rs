@@ -161,7 +161,8 @@ pub fn mail_writer(name: &str, import: Option<String>, dry_run: bool) -> Reply<I
         import: import.map(parse_import_id).transpose()?,
         dry_run,
         may_change_lent: false,
-        is_collected: false,
+        origin: command::ImportOrigin::Received,
+        is_own_export: false,
         allowed: Vec::new(),
     })
 }

@@ -29,7 +29,7 @@ use crate::{
         subject,
     },
     record::{
-        RecordRow, current_value_in, find_row,
+        RecordRow, SOURCE_OWN_EXPORT, current_value_in, find_row,
         identities::{self, BlindedSourceId, IndexedRecord},
         import_digests::ImportDigests,
         load_value,
@@ -458,13 +458,15 @@ impl Matcher<'_, '_> {
     }
 
     /// Tries the proposed path and then its numbered variants, until one is free or holds a record
-    /// that could be the item's.
+    /// that could be the item's. Failing that, it takes the only record of that name if that may be
+    /// the item with the person's corrections.
     fn match_by_path(&self) -> StoreResult<MatchedRecord> {
         let Self {
             tx, item, context, ..
         } = *self;
         let is_known_by_path =
             self.identity.source_id.is_none() && self.identity.natural_keys.is_empty();
+        let mut corrected = None;
         for number in 1.. {
             let path = numbered_path(tx, &item.record, number)?;
             let tag = tx.record_tag(&path);
@@ -485,7 +487,10 @@ impl Matcher<'_, '_> {
                 }
                 matched.stays_removed =
                     context.some_were_removed && was_all_imported(tx, tag, item)?;
-                return Ok(matched);
+                return Ok(match corrected {
+                    Some(corrected) if number == 2 && !matched.stays_removed => corrected,
+                    _ => matched,
+                });
             };
             if is_known_by_path {
                 return Ok(matched);
@@ -496,6 +501,9 @@ impl Matcher<'_, '_> {
                 || self.namesakes.contains(&tag);
             if !is_ruled_out && could_be_same(tx, row, item)? {
                 return Ok(matched);
+            }
+            if !is_ruled_out && number == 1 && may_be_corrected_copy(tx, row, item)? {
+                corrected = Some(matched);
             }
         }
         unreachable!("some number is free")
@@ -677,6 +685,27 @@ fn could_be_same(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult
         }
     }
     Ok(shares_value)
+}
+
+/// Whether a record from the person's own export may be this item, with values that they corrected.
+/// An export has no identities, so the record must have the item's identifier, or else every one of
+/// the item's fields. A company's customers often share a name, so none of them is taken for that.
+fn may_be_corrected_copy(tx: &Tx<'_>, row: &RecordRow, item: &ImportItem) -> StoreResult<bool> {
+    let mut sources = row.fields.iter().map(|field| &field.source);
+    if !sources.any(|source| source.starts_with(SOURCE_OWN_EXPORT)) || subject::is_company(tx)? {
+        return Ok(false);
+    }
+
+    let scheme = item.identity.source_id.as_deref().map(identifier_scheme);
+    let mut has_all_fields = true;
+    for (name, value) in &item.fields {
+        match current_value_in(tx, row, name)? {
+            Some(stored) if scheme == Some(name.as_str()) => return Ok(stored.value == *value),
+            Some(_) => {}
+            None => has_all_fields = false,
+        }
+    }
+    Ok(has_all_fields)
 }
 
 /// The n-th candidate path for this name: `jean`, `jean-2`, and so on. After

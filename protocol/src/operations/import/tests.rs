@@ -16,9 +16,9 @@ use crate::{
     sharing::gift::acceptance::Decide,
     step::{
         command::{
-            self, Command, Consent, HeldBackView, ImportCounts, ImportItem, ImportPage,
-            ImportedView, Input, Lending, Mode, NodeKind, Page, PeerState, RecordIdentity, SetItem,
-            Ticket, UndoneView,
+            self, Command, Consent, HeldBackView, ImportCounts, ImportItem, ImportOrigin,
+            ImportPage, ImportedView, Input, Lending, Mode, NodeKind, Page, PeerState,
+            RecordIdentity, SetItem, Ticket, UndoneView,
         },
         event::Event,
         tx::RecordChange,
@@ -111,6 +111,21 @@ fn agrees(ours: &mut Ours, cards: Vec<ImportItem>) -> ImportedView {
             ..ImportPage::default()
         },
     )
+}
+
+fn imports_from(
+    ours: &mut Ours,
+    origin: ImportOrigin,
+    source: &str,
+    items: Vec<ImportItem>,
+) -> ImportedView {
+    let page = ImportPage {
+        items,
+        source: source.to_owned(),
+        origin,
+        ..ImportPage::default()
+    };
+    takes(ours, page)
 }
 
 #[track_caller]
@@ -450,7 +465,7 @@ fn a_renamed_card_stays_one_record_and_its_old_number_is_no_longer_current() {
 }
 
 #[test]
-fn what_was_typed_stays_until_the_file_brings_something_new() {
+fn what_was_typed_stays_until_the_file_brings_something_new_and_the_person_agrees() {
     let (mut ours, _) = ours();
     imports(&mut ours, vec![card("a", "Ana", &["111"])]);
     sets(&mut ours, "contact/ana/phone", "999");
@@ -462,8 +477,18 @@ fn what_was_typed_stays_until_the_file_brings_something_new() {
     );
     assert_eq!(value(&mut ours, "contact/ana/phone"), "999");
 
+    for _ in 0..2 {
+        let view = imports(&mut ours, vec![card("a", "Ana", &["112"])]);
+        let path = "contact/ana/phone".to_owned();
+        assert_eq!(
+            held(&view.held_back),
+            [(path, "", "999".to_owned(), "112".to_owned())]
+        );
+        assert_eq!(value(&mut ours, "contact/ana/phone"), "999");
+    }
+
     did(
-        &imports(&mut ours, vec![card("a", "Ana", &["112"])]),
+        &agrees(&mut ours, vec![card("a", "Ana", &["112"])]),
         0,
         1,
         0,
@@ -516,6 +541,90 @@ fn what_was_removed_stays_removed_until_the_file_brings_something_new() {
 }
 
 #[test]
+fn a_typed_line_holds_back_its_whole_address_and_each_line_is_named() {
+    let (mut ours, _) = ours();
+    let ana = || card("a", "Ana", &[]);
+    imports(&mut ours, vec![with(ana(), "street", "1 quai")]);
+    sets(&mut ours, "contact/ana/street", "2 quai");
+
+    let moved = with(with(ana(), "street", "3 cours"), "city", "Nice");
+    let view = imports(&mut ours, vec![moved]);
+    let paths = Vec::from_iter(view.held_back.iter().map(|held| held.path.to_string()));
+    assert_eq!(paths, ["contact/ana/street", "contact/ana/city"]);
+    assert_eq!(value(&mut ours, "contact/ana/city"), "");
+}
+
+#[test]
+fn a_collected_file_adds_and_neither_replaces_nor_removes() {
+    let (mut ours, _) = ours();
+    let ana = with(card("a", "Ana", &["111"]), "note", "met in May");
+    imports(&mut ours, vec![ana]);
+
+    let cards = vec![
+        with(card("a", "Ana", &["112"]), "title", "Baker"),
+        card("b", "Bo", &["5"]),
+    ];
+    let view = imports_from(&mut ours, ImportOrigin::Collected, "collected:a.vcf", cards);
+    did(&view, 1, 1, 0);
+    assert_eq!(view.held_back.len(), 2);
+    for (field, kept) in [("phone", "111"), ("note", "met in May"), ("title", "Baker")] {
+        assert_eq!(value(&mut ours, &format!("contact/ana/{field}")), kept);
+    }
+}
+
+#[test]
+fn a_removed_document_comes_back_only_if_the_person_chooses_its_file() {
+    let (mut ours, _) = ours();
+    let bill = |name: &str| {
+        let fields = vec![field("amount", "30"), field("file_name", name)];
+        let mut item = ImportItem::new("document/ab".parse().unwrap(), fields);
+        item.identity.source_id = Some("sha256:ab".to_owned());
+        vec![item]
+    };
+    imports_from(&mut ours, ImportOrigin::Chosen, "import", bill("a.pdf"));
+    removes(&mut ours, "document/ab");
+
+    for origin in [ImportOrigin::Collected, ImportOrigin::Received] {
+        for name in ["a.pdf", "a (1).pdf"] {
+            let view = imports_from(&mut ours, origin, "import", bill(name));
+            assert_eq!((view.counts.new, view.stay_removed), (0, 1));
+        }
+    }
+
+    let view = imports_from(&mut ours, ImportOrigin::Chosen, "import", bill("a.pdf"));
+    did(&view, 1, 0, 0);
+    assert_eq!(value(&mut ours, "document/ab/amount"), "30");
+}
+
+#[test]
+fn a_corrected_contact_from_ones_own_export_is_found_by_its_card_and_keeps_the_correction() {
+    let (mut ours, _) = ours();
+    let exported = ImportItem {
+        identity: RecordIdentity::default(),
+        ..card("", "Ben", &["199"])
+    };
+    let chosen = ImportOrigin::Chosen;
+    imports_from(&mut ours, chosen, "export:all.json", vec![exported]);
+
+    // A card with a detail that the record never had is somebody else's.
+    let namesake = with(card("", "Ben", &["300"]), "email", "ben@example.org");
+    let page = ImportPage {
+        items: vec![namesake],
+        dry_run: true,
+        ..ImportPage::default()
+    };
+    did(&takes(&mut ours, page), 1, 0, 0);
+
+    for _ in 0..2 {
+        let cards = vec![card("", "Ben", &["111"])];
+        let view = imports_from(&mut ours, chosen, "import:book.vcf", cards);
+        assert_eq!(held(&view.held_back)[0].0, "contact/ben/phone");
+        assert_eq!(records(&mut ours), ["contact/ben"]);
+        assert_eq!(value(&mut ours, "contact/ben/phone"), "199");
+    }
+}
+
+#[test]
 fn ones_own_card_is_written_only_where_the_person_says_so() {
     let (mut ours, _) = ours();
     sets(&mut ours, "contact/me/phone", "0611");
@@ -540,7 +649,15 @@ fn ones_own_card_is_written_only_where_the_person_says_so() {
         is_me: true,
         ..ImportPage::default()
     };
-    did(&takes(&mut ours, page()), 0, 1, 0);
+    let view = takes(&mut ours, page());
+    assert_eq!(held(&view.held_back)[0].0, "contact/me/phone");
+    assert_eq!(value(&mut ours, "contact/me/phone"), "0611");
+
+    let agreed = ImportPage {
+        consent: Consent::Given,
+        ..page()
+    };
+    did(&takes(&mut ours, agreed), 0, 1, 0);
     assert_eq!(value(&mut ours, "contact/me/phone"), "0622");
 
     did(&takes(&mut ours, page()), 0, 0, 1);
@@ -662,7 +779,7 @@ fn an_import_is_undone_but_for_what_was_changed_since() {
             card("c", "Cleo", &["6"]),
         ]
     };
-    let import = imports(&mut ours, newer()).progress.import.unwrap();
+    let import = agrees(&mut ours, newer()).progress.import.unwrap();
     sets(&mut ours, "contact/cleo/note", "met in May");
     lends(&mut ours, "contact/bo/phone", Mode::Follow);
 

@@ -162,12 +162,12 @@ pub struct ImportedRecordView {
     pub is_new: bool,
 }
 
-/// A change to a lent field, held back until the person agrees.
+/// A change that is held back until the person agrees.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HeldBackView {
     /// The field.
     pub path: FieldPath,
-    /// The petname of a peer that holds it.
+    /// The petname of a peer that holds it. It is empty if the value is not lent.
     pub peer: String,
     /// The current value, if any.
     pub current: Option<Value>,

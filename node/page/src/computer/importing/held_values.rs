@@ -1,4 +1,4 @@
-//! The screen on which the user chooses between a value that others have and the one in a file.
+//! The screen on which the user chooses between a lent or typed value and a file's.
 
 use allod_api::{RemovePath, SetFields, SetItemJson};
 use allod_messages::fields;
@@ -11,11 +11,12 @@ use crate::framework::{Choice, FormData, PageContext, PageResult, locked, parts:
 
 pub(super) const PATH: &str = "/import/held";
 
-/// A value that a file would change though others have it.
+/// A value that a file would change though others have it, or the user typed it.
 pub(super) struct HeldValue<'v> {
     path: &'v str,
     current: &'v Value,
     in_file: &'v Value,
+    /// Who has it. Nobody may have a typed one.
     peers: Vec<&'v str>,
     file: &'v str,
 }
@@ -30,13 +31,13 @@ pub(super) fn waiting_values(outcomes: &[Outcome]) -> Vec<HeldValue<'_>> {
             let path = held.path.as_str();
             let peer = held.peer.as_str();
             match values.iter_mut().find(|known| known.path == path) {
-                Some(known) if known.peers.contains(&peer) => {}
+                Some(known) if peer.is_empty() || known.peers.contains(&peer) => {}
                 Some(known) => known.peers.push(peer),
                 None => values.push(HeldValue {
                     path,
                     current: &held.now,
                     in_file: &held.then,
-                    peers: vec![peer],
+                    peers: Vec::from_iter((!peer.is_empty()).then_some(peer)),
                     file: &outcome.name,
                 }),
             }
@@ -53,11 +54,14 @@ pub(super) async fn ask(context: PageContext) -> PageResult {
         return Ok(redirect("/import"));
     }
 
+    let answers = outcomes.iter().flat_map(|outcome| &outcome.read);
+    let unlisted: u64 = answers.map(|answer| answer.held_back_more).sum();
     let later = secondary_button_to("/import/done", "page-ask-later");
     context.sheet("page-held-title").show(html! {
         (headline("page-held-title"))
         (context.form(PATH, html! {
             @for (place, value) in values.iter().enumerate() { (render_choices(place, value)) }
+            @if unlisted > 0 { (footnote(msg!("import-and-more", count = unlisted))) }
             (decision("page-held-lead", later, main_button("page-save")))
         }))
     })
@@ -67,9 +71,15 @@ pub(super) async fn ask(context: PageContext) -> PageResult {
 fn render_choices(place: usize, held: &HeldValue<'_>) -> Html {
     let locale = locale();
     let value = |value: &Value| marked_value(&fields::format_untyped(&locale, value));
-    let current = locale.say_about_peers("page-held-have", &held.peers);
+    let is_lent = !held.peers.is_empty();
+    let current = if is_lent {
+        locale.say_about_peers("page-held-have", &held.peers)
+    } else {
+        say("page-held-own")
+    };
     let in_file = html! {
-        (msg!("page-source-file", file = held.file)) " · " (locale.say_about_peers("page-held-get", &held.peers))
+        (msg!("page-source-file", file = held.file))
+        @if is_lent { " · " (locale.say_about_peers("page-held-get", &held.peers)) }
     };
 
     html! {
@@ -111,6 +121,10 @@ pub(super) async fn save(context: PageContext, sent: FormData) -> PageResult {
         .flat_map(|outcome| &mut outcome.read)
     {
         answer.held_back.clear();
+    }
+
+    if !chosen.is_empty() && chosen.iter().all(|held| held.peers.is_empty()) {
+        return Ok(context.redirect_with_success("/import/done", "page-saved"));
     }
     Ok(context.redirect_with_message("/import/done", msg!("page-held-kept", count = chosen.len())))
 }
