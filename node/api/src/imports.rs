@@ -51,6 +51,8 @@ operations! {
         dry_run: bool,
         /// One card is the person's own: it goes to `contact/me`, where no other one goes
         me: bool,
+        /// Without `me`, writes no export of Allod, and says that it is one
+        ask_me: bool,
         /// Also changes what others have and what the person typed, which else is held back
         yes: bool,
         /// Takes a file that contradicts most known values, which else is refused. `yes` does so
@@ -108,6 +110,9 @@ json_structs! {
         numbered?: Option<u64>,
         /// With `ask_number`: the columns of a table of contacts. Nothing was written then.
         columns?: Vec<ListColumnJson>,
+        /// With `ask_me`: it is an export of Allod, which may be the person's own. Nothing was
+        /// written then.
+        may_be_own?: bool,
         /// How many PDFs are kept as documents without being read as bills.
         other_documents?: Option<u64>,
         /// How many files of an export went back to their records.
@@ -119,6 +124,8 @@ json_structs! {
         mail_replies?: Option<u64>,
         /// The first of those mails that could not be read in full.
         skipped_mails?: Vec<MailSkippedJson>,
+        /// How many more of them there are than are listed.
+        skipped_mails_more?: Option<u64>,
         /// The command adds its files, unless it was given a single one.
         files?: Vec<ImportedFileJson>,
     }
@@ -154,6 +161,15 @@ impl ImportedJson {
         self.mails.is_some()
     }
 
+    /// How many of its records Allod had already. It is 0 if anything is held back, since those
+    /// records count as unchanged too.
+    pub fn already_known(&self) -> u64 {
+        if !self.held_back.is_empty() {
+            return 0;
+        }
+        self.unchanged.saturating_sub(self.stay_removed)
+    }
+
     /// Adds the answer for one more file.
     pub fn add(&mut self, file: &str, more: Self) {
         let sum =
@@ -183,7 +199,12 @@ impl ImportedJson {
         self.mail_documents = sum(self.mail_documents, more.mail_documents);
         self.mail_replies = sum(self.mail_replies, more.mail_replies);
         self.skipped_mails.extend(more.skipped_mails);
+        let unlisted = self.skipped_mails.len().saturating_sub(SKIPPED_MAILS_MAX) as u64;
         self.skipped_mails.truncate(SKIPPED_MAILS_MAX);
+        self.skipped_mails_more = sum(
+            sum(self.skipped_mails_more, more.skipped_mails_more),
+            (unlisted > 0).then_some(unlisted),
+        );
     }
 }
 

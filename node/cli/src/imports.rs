@@ -12,7 +12,7 @@ use allod_api::{
     ListImports, SUMMED_RECORDS_MAX, SkippedJson, Text, UndoImport, value_text,
 };
 use allod_client::IMPORT_DEADLINE;
-use allod_messages::{Facts, Lang, for_shell, plain};
+use allod_messages::{Facts, Lang, for_shell, imports::describe_omissions, plain};
 use allod_protocol::model::{id::ImportId, refusal::Code};
 use itertools::Itertools;
 
@@ -309,20 +309,10 @@ fn print_counts(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
         }
     }
 
-    // Held-back records count as unchanged, but are reported separately.
-    let unchanged = if answer.held_back.is_empty() {
-        answer.unchanged.saturating_sub(answer.stay_removed)
-    } else {
-        0
-    };
-    let is_all = u64::from(records.is_empty());
-    for (id, count) in [
-        ("import-unchanged", unchanged),
-        ("import-stay-removed", answer.stay_removed),
-    ] {
-        if count > 0 {
-            print_message(msg!(id, count, is_all))?;
-        }
+    let count = answer.already_known();
+    if count > 0 {
+        let is_all = u64::from(records.is_empty());
+        print_message(msg!("import-unchanged", count, is_all))?;
     }
 
     if let Some(count) = answer.originals
@@ -337,14 +327,12 @@ fn print_counts(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
     if let Some(count) = answer.mail_replies.filter(|count| *count > 0) {
         print_message(msg!("companies-mail-replies", count))?;
     }
-    for skipped in &answer.skipped_mails {
-        print_message(msg!(skipped.why.message_id(), where = &skipped.place))?;
-    }
 
-    if let Some(count) = answer.other_documents
-        && answer.new > 0
-    {
-        print_message(msg!("import-other-documents", count))?;
+    for sentence in describe_omissions(answer) {
+        print_message(sentence)?;
+    }
+    if answer.other_documents.is_some() && answer.new > 0 {
+        print_message("import-statement-as-csv")?;
     }
     Ok(())
 }

@@ -92,7 +92,7 @@ fn skipped_json(skipped: Skipped) -> SkippedJson {
 /// - `me` says that one card in the file is the person's own.
 /// - `yes` allows changes to lent and typed values. It and `replace` both accept a file that
 ///   contradicts the stored values.
-/// - `ask` and `ask_number` may return a question about a table instead of importing it.
+/// - `ask`, `ask_number` and `ask_me` may return a question about the file instead of importing it.
 ///
 /// A file from the originals of an Allod export is stored without being parsed.
 async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply<ImportedJson> {
@@ -163,6 +163,13 @@ async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply
     };
 
     writer.is_own_export = has_own_card && format == Format::Allod;
+    if request.ask_me && !has_own_card && format == Format::Allod {
+        return Ok(ImportedJson {
+            format: format.as_str().to_owned(),
+            may_be_own: true,
+            ..ImportedJson::default()
+        });
+    }
 
     let kinds = records.kinds();
     // The answer counts this file if it is a document, but neither a bill nor a credit note.
@@ -175,7 +182,7 @@ async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply
     }
     skipped.extend(drop_forbidden_kinds(&mut records, &kinds, wants_reserved));
     if !has_own_card {
-        strip_origins(&mut records);
+        skipped.extend(strip_origins(&mut records));
     }
 
     if request.ask_number
@@ -330,20 +337,29 @@ async fn remember_column_titles(
 }
 
 /// Removes from a file's documents what only the mail reader or the person may say: who sent them,
-/// and that they are paid. Anybody can write these fields into a file.
-pub fn strip_origins(records: &mut Records) {
+/// and that they are paid. Anybody can write these fields into a file. Returns the reason if any
+/// document had one.
+pub fn strip_origins(records: &mut Records) -> Option<Skipped> {
     let is_document = |kind: &Kind| [DOCUMENT_KIND, WAITING_DOCUMENT_KIND].contains(&kind.as_str());
     if !records.kinds().iter().any(is_document) {
-        return;
+        return None;
     }
 
+    let mut stripped = 0_u64;
     records.edit(|_, item| {
         if is_document(&item.record.kind) {
+            let count_before = item.fields.len();
             item.fields
                 .retain(|(name, _)| !ORIGIN_FIELDS.contains(&name.as_str()));
+            stripped += u64::from(item.fields.len() < count_before);
         }
     });
     records.retain_items(|item| !item.fields.is_empty());
+
+    (stripped > 0).then(|| Skipped {
+        place: Position::List(DOCUMENT_KIND.to_owned()),
+        reason: Reason::Origins { records: stripped },
+    })
 }
 
 /// Removes from `records` those of computed kinds, those of reserved kinds (such as rules) unless

@@ -211,6 +211,10 @@ table-readings = { $what }{ $guesses ->
  }
 node-import-contradicts = Nothing was imported: this file disagrees with { $changed } of the { $known } values of “{ $field }” that Allod already has for the same records. For example, { $now } would become { $then }.
     .try = check that it’s the right file; to replace those values, use the same command with --yes
+import-own-ask = Is this your own export?
+import-own-lead = Say yes only if you made this file. It can then set your details, rules and terms, and mark bills as paid.
+import-own-yes = Yes, it’s mine
+import-own-no = No, leave those out
 import-replace-ask = Replace them with the values in this file?
 import-things = { $count } { $kind ->
     [company] { $count ->
@@ -430,7 +434,8 @@ import-where-why = { $place }: { $why }
 import-other-documents = Allod found no bills in { $count } { $count ->
     [one] PDF
    *[other] PDFs
- }. To import payments from a bank statement, get it as a CSV file: allod import --how bank
+ }.
+import-statement-as-csv = To import payments from a bank statement, get it as a CSV file: allod import --how bank
 import-looks-like = { $looks_like ->
     [pdf] a PDF
     [zip] a ZIP archive or an office document
@@ -549,6 +554,10 @@ import-skip-more = { $count } more { $count ->
    *[other] were
  } left out for similar reasons
 import-skip-reserved = this could change your rules, terms, letters or payment corrections; if you made this file yourself, import it again with allod import and --me or --kind { $kind }
+import-skip-origins = the sender or the mark as paid was left out of { $records } { $records ->
+    [one] document
+   *[other] documents
+ }; if this is your own export, import it again as yours (--me)
 import-skip-pending = this is still pending; it will be in a later file
 import-skip-cut-off = the file is cut off or damaged here
 import-skip-other-thing = this starts a section that Allod doesn’t read ({ $what })
@@ -615,7 +624,7 @@ no-imports = You haven’t imported any files yet.
 
 help-import = Import files, list or undo imports, or watch a folder for new files
 help-import-file = Files, folders or ZIP archives: bank statements, contacts, meter readings, calendars, orders, tables, JSON
-help-import-me = Save your own card from the file as contact/me
+help-import-me = The file is your own card, or your own export with your rules and your marks as paid
 help-import-dry-run = Show what would happen without saving anything
 help-import-strict = Exit with code 1 if something was left out or held back
 help-import-undo = Undo an import, except for what has changed since; allod import list lists the ids

@@ -209,6 +209,10 @@ table-readings = { $what }{ $guesses ->
  }
 node-import-contradicts = Rien n’a été importé : ce fichier contredit { $changed } des { $known } valeurs « { $field } » qu’Allod a déjà pour les mêmes fiches. Par exemple, { $now } deviendrait { $then }.
     .try = vérifiez que c’est le bon fichier ; pour remplacer ces valeurs, la même commande avec --yes
+import-own-ask = Cet export vient-il de vous ?
+import-own-lead = Ne dites oui que si vous avez créé ce fichier. Il pourra alors définir vos informations, vos règles et vos conditions, et marquer des factures comme payées.
+import-own-yes = Oui, c’est le mien
+import-own-no = Non, ne pas les reprendre
 import-replace-ask = Les remplacer par les valeurs de ce fichier ?
 import-things = { $count } { $kind ->
     [company] { $count ->
@@ -425,7 +429,8 @@ import-where = { $place ->
    *[further-on] plus loin
  }
 import-where-why = { $place } : { $why }
-import-other-documents = Allod n’a trouvé aucune facture dans { $count } PDF. Pour les paiements d’un relevé, prenez son fichier CSV : allod import --how bank
+import-other-documents = Allod n’a trouvé aucune facture dans { $count } PDF.
+import-statement-as-csv = Pour les paiements d’un relevé, prenez son fichier CSV : allod import --how bank
 import-looks-like = { $looks_like ->
     [pdf] un PDF
     [zip] une archive ZIP ou un document de bureautique
@@ -548,6 +553,10 @@ import-skip-more = { $count } de plus { $count ->
    *[other] ont été laissées
  } de côté pour des raisons semblables
 import-skip-reserved = pourrait modifier vos règles, vos conditions, vos lettres ou vos corrections de paiements ; si ce fichier vient de vous, importez-le de nouveau avec allod import et --me ou --kind { $kind }
+import-skip-origins = l’expéditeur ou la mention « payée » n’a pas été repris pour { $records } { $records ->
+    [one] document
+   *[other] documents
+ } ; si cet export vient de vous, importez-le de nouveau comme le vôtre (--me)
 import-skip-pending = n’est pas encore comptabilisée ; elle figurera dans un prochain fichier
 import-skip-cut-off = le fichier est coupé ou abîmé à cet endroit
 import-skip-other-thing = ouvre une partie qu’Allod ne lit pas ({ $what })
@@ -614,7 +623,7 @@ no-imports = Vous n’avez encore importé aucun fichier.
 
 help-import = Importer des fichiers, lister ou annuler des imports, ou surveiller un dossier
 help-import-file = Fichiers, dossiers ou archives ZIP : relevés bancaires, contacts, compteurs, agendas, commandes, tableaux, JSON
-help-import-me = Enregistrer votre propre carte dans contact/me
+help-import-me = Le fichier est votre propre carte, ou votre propre export avec vos règles et vos factures payées
 help-import-dry-run = Montrer ce qui se passerait, sans rien enregistrer
 help-import-strict = Sortir avec le code 1 si quelque chose a été laissé de côté ou retenu
 help-import-undo = Annuler un import, sauf ce qui a changé depuis ; allod import list donne les identifiants

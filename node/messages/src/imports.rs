@@ -1,9 +1,9 @@
-//! Questions about how to read a table, and its rows in words.
+//! Questions about how to read a table, its rows in words, and what an import left out.
 //!
 //! The terminal and the page ask the same questions, and the answers form a map.
 
 use allod_api::{
-    MailingListJson, Sender, placeholder_id,
+    ImportedJson, MailingListJson, Sender, placeholder_id,
     table::{Column, ColumnSample, Payment, ReadingSum, TableMap, Topic, Understood},
 };
 use allod_core::http_client::host_of;
@@ -11,8 +11,8 @@ use allod_protocol::model::value::Decimal;
 use strum::{EnumString, IntoEnumIterator, IntoStaticStr};
 
 use crate::{
-    Lang, Messages, insights::figures::find_group_name, letter_format::long_date, locale::Locale,
-    plain,
+    Lang, Message, Messages, insights::figures::find_group_name, letter_format::long_date,
+    locale::Locale, plain,
 };
 
 /// The node's refusal of a table that it cannot read without a guess.
@@ -493,6 +493,27 @@ pub fn describe_counts(table: &Understood, lang: Lang) -> String {
         paid = table.paid,
         received = table.received
     ))
+}
+
+/// The sentences that say what an import left out, apart from its skipped parts and its held-back
+/// values, which are lists.
+pub fn describe_omissions(answer: &ImportedJson) -> Vec<Message> {
+    let mut sentences = Vec::new();
+    if answer.stay_removed > 0 {
+        sentences.push(msg!("import-stay-removed", count = answer.stay_removed));
+    }
+
+    for skipped in &answer.skipped_mails {
+        sentences.push(msg!(skipped.why.message_id(), where = &skipped.place));
+    }
+    if let Some(count) = answer.skipped_mails_more {
+        sentences.push(msg!("import-and-more", count));
+    }
+
+    if let Some(count) = answer.other_documents {
+        sentences.push(msg!("import-other-documents", count));
+    }
+    sentences
 }
 
 /// The host of a sender's unsubscribe link. Returns `None` if it has no such link, or if the

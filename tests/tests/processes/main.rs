@@ -40,6 +40,7 @@ mod home;
 mod hosting;
 mod household;
 mod ids;
+mod import_omissions;
 mod insights;
 mod large_shard;
 mod letters;

@@ -167,6 +167,9 @@ allod_protocol::refusals! {
     ErasedNumber { number: Text } = "import-skip-erasure-number";
     /// Rules, terms, companies or requests in a file that the user did not declare as their own.
     Reserved { kind: Text } = "import-skip-reserved";
+    /// Who sent documents and that they are paid, in a file that the user did not declare as their
+    /// own. The rest of each document is imported.
+    Origins { records: Number } = "import-skip-origins";
     /// Records of the kind that computed answers have.
     Computed { } = "import-skip-computed";
     /// A gift in an export that was not accepted.

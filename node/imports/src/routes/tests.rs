@@ -65,7 +65,8 @@ fn a_file_cannot_say_who_sent_a_document_or_that_it_is_paid() {
         ..record(0, 0, 0)
     };
     let mut records = [forged].into_iter().collect();
-    super::strip_origins(&mut records);
+    let skipped = super::strip_origins(&mut records).unwrap();
+    assert_eq!(skipped.id(), "import-skip-origins");
     assert_eq!(
         take_page(&records, &mut &[(0, None)][..], Some(9)).items[0]
             .fields

@@ -3,6 +3,7 @@
 mod contracts;
 mod held_values;
 mod number_column;
+mod own_export;
 mod results;
 mod table;
 mod undo;
@@ -66,6 +67,7 @@ pub fn routes() -> Routes {
         )
         .get("/import/done", results::show)
         .post("/import/list/{place}", number_column::answer)
+        .post("/import/own/{place}", own_export::answer)
         .get_post("/import/table/{place}", table::ask, table::answer)
         .get_post("/import/table/{place}/check", table::check, table::confirm)
         .post("/import/replace/{place}", replace)
@@ -95,6 +97,10 @@ struct Outcome {
     /// The file and the request that imports it, if it is a company's list that waits for its
     /// column of numbers.
     list: Option<(Bytes, ImportFile)>,
+    /// The same, if it is an export of Allod that waits to be called the user's own or not.
+    export: Option<(Bytes, ImportFile)>,
+    /// The same, if it is an original of an export that no record names yet.
+    original: Option<(Bytes, ImportFile)>,
     /// The same, if it contradicts known values and waits for a yes.
     contradicting: Option<(Bytes, ImportFile)>,
     /// The same, if it has rows that a customer had erased.
@@ -118,6 +124,8 @@ impl Outcome {
             is_packed: false,
             table: None,
             list: None,
+            export: None,
+            original: None,
             contradicting: None,
             with_erased: None,
             bill_form: None,
@@ -131,7 +139,7 @@ impl Outcome {
 
     /// Whether it is a file of an archive that Allod can't read.
     const fn is_passed_over(&self) -> bool {
-        self.is_packed && self.read.is_err() && !self.waits()
+        self.is_packed && self.read.is_err() && !self.waits() && self.contradicting.is_none()
     }
 }
 
@@ -261,9 +269,9 @@ pub(super) async fn import_trial(context: &PageContext, upload: Upload) -> bool 
 
 /// Whether a file of the last upload has failed, or waits for an answer.
 pub(super) fn has_unfinished_files(context: &PageContext) -> bool {
-    last_outcomes(context)
-        .iter()
-        .any(|outcome| outcome.read.is_err() && !outcome.is_passed_over())
+    last_outcomes(context).iter().any(|outcome| {
+        outcome.export.is_some() || (outcome.read.is_err() && !outcome.is_passed_over())
+    })
 }
 
 /// The files of one form are one import, and are undone together.
@@ -343,7 +351,10 @@ async fn import_file(
     let request = request.name(&name);
     let outcome = send(
         context,
-        request.clone().ask_number(context.is_company()),
+        request
+            .clone()
+            .ask_number(context.is_company())
+            .ask_me(true),
         name,
         bytes.clone(),
     )
@@ -352,7 +363,9 @@ async fn import_file(
         .read
         .as_ref()
         .is_ok_and(|answer| !answer.columns.is_empty());
+    let may_be_own = outcome.read.as_ref().is_ok_and(|answer| answer.may_be_own);
     Ok(Outcome {
+        export: may_be_own.then(|| (bytes.clone(), request.clone())),
         list: is_list.then_some((bytes, request)),
         ..outcome
     })
@@ -373,6 +386,8 @@ async fn send(
     let contradicts =
         matches!(&answer, Err(ClientError::Rejected(error)) if error.id == IMPORT_CONTRADICTS);
     let contradicting = contradicts.then(|| (bytes.clone(), request.clone()));
+    let is_early = answer.is_err() && is_original(&name);
+    let original = is_early.then(|| (bytes.clone(), request.clone()));
     let mut skipped = answer.iter().flat_map(|answer| &answer.skipped);
     let has_erased = skipped.any(|row| row.erased_name().is_some());
     let with_erased = has_erased.then(|| (bytes.clone(), request));
@@ -393,6 +408,7 @@ async fn send(
     let table = understood.map(|understood| Table { bytes, understood });
     Ok(Outcome {
         table,
+        original,
         contradicting,
         with_erased,
         ..Outcome::new(name, read)
@@ -425,6 +441,7 @@ async fn replace(context: PageContext, place: String, sent: FormData) -> PageRes
             .await
             .map_err(|error| context.error_screen(&error))?;
         table::keep(&context, place, outcome);
+        own_export::resend_originals(&context).await?;
     }
     Ok(redirect("/import/done"))
 }

@@ -1,17 +1,17 @@
 //! The screen that says what became of each file of the last upload.
 
 use allod_api::{BroughtState, ImportedJson, SkippedJson, file_format::Format};
-use allod_messages::{Facts, Message, describe_skipped, fields};
+use allod_messages::{Facts, Message, describe_skipped, fields, imports::describe_omissions};
 use itertools::Itertools;
 use maud::{Html, ToHtml, html};
 
 use super::{
     Outcome, contracts, forget_after_erasure, held_values, import_of, last_outcomes, number_column,
-    render_file_form, table, undo,
+    own_export, render_file_form, table, undo,
 };
 use crate::framework::{PageContext, PageResult, bdi, parts::*, redirect};
 
-/// How many left-out parts of a file are shown.
+/// How many left-out parts of a file are in view. The others are folded away.
 const SKIPPED_SHOWN: usize = 20;
 /// How many left-out files of archives are named.
 const FILES_SHOWN: usize = 200;
@@ -35,6 +35,12 @@ pub(super) async fn show(context: PageContext) -> PageResult {
         .find_position(|outcome| outcome.list.is_some())
     {
         return number_column::ask(&context, place, list);
+    }
+    if let Some((place, export)) = outcomes
+        .iter()
+        .find_position(|outcome| outcome.export.is_some())
+    {
+        return own_export::ask(&context, place, export);
     }
 
     let answers = outcomes
@@ -133,9 +139,14 @@ fn render_passed_over(outcomes: &[Outcome]) -> Html {
     let named = files.iter().take(FILES_SHOWN).map(|file| {
         Row::new(bdi(&file.name)).line(html! { @if let Err(reason) = &file.read { (reason) } })
     });
+    let unnamed = files.len().saturating_sub(FILES_SHOWN);
+    let list = html! {
+        (rows(named))
+        @if unnamed > 0 { (footnote(msg!("import-and-more", count = unnamed))) }
+    };
     card(fold(
         msg!("page-import-passed-over", count = files.len()),
-        rows(named),
+        list,
     ))
 }
 
@@ -177,7 +188,7 @@ fn with_answer(
             answer.changed,
             Some(BroughtState::Changed),
         ),
-        ("page-import-before", answer.unchanged, None),
+        ("page-import-before", answer.already_known(), None),
     ];
     let counts =
         counts
@@ -190,8 +201,20 @@ fn with_answer(
                     .end(bold(locale().amount(&count.to_string()).to_html()))
             });
 
-    let skipped = answer.skipped.iter().take(SKIPPED_SHOWN);
-    let skipped = rows(skipped.map(|part| render_skipped(context, place, outcome, part)));
+    let list = |parts: &[SkippedJson]| {
+        rows(
+            parts
+                .iter()
+                .map(|part| render_skipped(context, place, outcome, part)),
+        )
+    };
+    let (shown, folded) = answer
+        .skipped
+        .split_at(answer.skipped.len().min(SKIPPED_SHOWN));
+    let skipped = html! {
+        (list(shown))
+        @if !folded.is_empty() { (fold(msg!("import-and-more", count = folded.len()), list(folded))) }
+    };
     let mut card = card
         .part(rows(counts))
         .padded(render_remarks(outcome, answer));
@@ -262,16 +285,14 @@ fn render_names(answer: &ImportedJson, state: BroughtState, count: u64) -> Html 
     join_full_list(names)
 }
 
-/// Renders what else there is to know about a customer list, mail or a PDF file.
+/// Renders what was left out, and what else there is to know about a customer list or mail.
 fn render_remarks(outcome: &Outcome, answer: &ImportedJson) -> Html {
     html! {
         @if let Some(count) = answer.numbered { (paragraph(msg!("customer-list-numbered", count))) }
         @if let Some(count) = answer.mails { (paragraph(msg!("companies-mail-read", count))) }
         @if let Some(count @ 1..) = answer.mail_documents { (paragraph(msg!("companies-mail-documents", count))) }
         @if let Some(count @ 1..) = answer.mail_replies { (paragraph(msg!("companies-mail-replies", count))) }
-        @for skipped in &answer.skipped_mails {
-            (footnote(msg!(skipped.why.message_id(), where = &skipped.place)))
-        }
+        @for sentence in describe_omissions(answer) { (footnote(sentence)) }
         @if !locale().for_company {
             @if answer.other_documents.is_some() && !outcome.is_packed {
                 (link_line("/import/how/bank", "page-import-pdf"))
