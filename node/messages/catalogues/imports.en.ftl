@@ -604,7 +604,7 @@ import-from-health = Get your steps, sleep, weight and pulse from Apple Health
 import-how-health =
     On your iPhone, open the Health app. Tap your picture at the top, then Export All Health Data.
     Send the archive to this computer. Using AirDrop or a cable keeps it away from other companies.
-    Import the archive as it is. It can be any size, and a later one only adds what’s new.
+    Import the archive as it is. It can be any size, and a later one updates your days.
 import-from-orders = Get your orders from Amazon
 import-how-orders =
     Open Your Account, then Request Your Data. Choose Your Orders.

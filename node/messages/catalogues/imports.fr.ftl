@@ -603,7 +603,7 @@ import-from-health = Récupérer vos pas, votre sommeil, votre poids et votre po
 import-how-health =
     Sur votre iPhone, ouvrez l’app Santé. Touchez votre photo en haut, puis Exporter toutes les données Santé.
     Envoyez l’archive sur cet ordinateur. Avec AirDrop ou un câble, elle ne passe par aucune autre entreprise.
-    Importez l’archive telle quelle. Sa taille n’a pas d’importance, et la suivante n’ajoute que ce qui est nouveau.
+    Importez l’archive telle quelle. Sa taille n’a pas d’importance, et la suivante met vos journées à jour.
 import-from-orders = Récupérer vos commandes chez Amazon
 import-how-orders =
     Ouvrez Votre compte, puis Demander vos données. Choisissez Vos commandes.

@@ -111,6 +111,31 @@ fn figures(node: &Node, what: &str) -> String {
 }
 
 #[test]
+fn a_weight_that_a_newer_export_lacks_goes_and_undoing_brings_it_back() {
+    const WEIGHT: &str = "QuantityTypeIdentifierBodyMass";
+    let world = World::new(Engine::Sled);
+    let ana = world.person("ana");
+    let import = |day: u8, lines: &[Line<'_>]| {
+        let root = format!("<HealthData><ExportDate value=\"2026-03-0{day} 20:00:00 +0100\"/>");
+        let file = world.directory().join("export.xml");
+        fs::write(&file, export(lines).replace("<HealthData>", &root)).unwrap();
+        ana.run(&format!("import {}", file.display()))
+    };
+
+    let right = (WEIGHT, "Scale", 2, "07:00", "07:00", "154");
+    let wrong = [2, 3].map(|day| (WEIGHT, "Scale", day, "08:00", "08:00", "374"));
+    import(4, &[right, wrong[0], wrong[1]]);
+    let before = figures(&ana, "weight --by day");
+
+    let newer = import(5, &[right]);
+    assert_eq!(figures(&ana, "weight --by day"), "2 weight 69.85");
+
+    let id = newer["import"].as_str().unwrap();
+    ana.run(&format!("import --undo {id}"));
+    assert_eq!(figures(&ana, "weight --by day"), before);
+}
+
+#[test]
 fn exports_add_up_by_each_way_and_a_days_figure_is_lent_without_its_samples() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");

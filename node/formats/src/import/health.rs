@@ -49,6 +49,9 @@ struct Condensed<'c> {
     /// The item at which the reading ended too early, and whether that is because the export holds
     /// too much.
     stopped_at: Option<(u64, bool)>,
+    /// When the export was made, in seconds since 1970. One that ended too early has no such time,
+    /// since what it lacks may not have been removed.
+    exported: Option<i64>,
 }
 
 /// The samples of one day, measure and source, in the order of the export.
@@ -127,6 +130,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportE
         }
     };
     let mut collected = Collector::for_file(bytes);
+    let exported = condensed.exported;
 
     if let Some((item, is_full)) = condensed.stopped_at {
         let reason = if is_full {
@@ -155,6 +159,7 @@ pub(super) fn read(bytes: &[u8], _: &Hints<'_>) -> Result<EncodedImport, ImportE
     {
         let series = Series::new(measure, day, truncate_label(source), device, offset_minutes);
         let item = series
+            .map(|series| Series { exported, ..series })
             .zip(Sample::decode_all(samples))
             .map(|(series, samples)| series.to_record(samples));
         match item {

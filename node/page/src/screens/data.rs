@@ -641,7 +641,7 @@ fn is_technical(path: &str) -> bool {
                 "original" | "media_type" | "guessed" | "paid_by" | "company" | "request"
             )
             | ("company_log", _, "addresses" | "lines")
-            | ("health", _, "offset" | "samples")
+            | ("health", _, "offset" | "samples" | "exported")
             | ("event", _, "repeats")
             | ("renewal", _, "payments" | "quote_request")
     )

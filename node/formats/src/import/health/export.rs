@@ -129,6 +129,8 @@ pub(super) struct Export {
     sample_count: usize,
     is_full: bool,
     is_complete: bool,
+    /// When it was made, in seconds since 1970.
+    exported: Option<i64>,
 }
 
 impl Export {
@@ -152,7 +154,10 @@ impl Export {
         self.item_count += 1;
         match element.name().as_ref() {
             "Record" => {}
-            "ExportDate" => return,
+            "ExportDate" => {
+                self.exported = parse_export_date(element);
+                return;
+            }
             _ => {
                 self.other_entries += 1;
                 return;
@@ -250,6 +255,7 @@ impl Export {
             other_entries: self.other_entries,
             unreadable: self.unreadable.largest_first(),
             stopped_at: (!self.is_complete).then_some((self.item_count.max(1), self.is_full)),
+            exported: self.exported.filter(|_| self.is_complete),
         }
     }
 }
@@ -367,6 +373,17 @@ impl Record<'_> {
             .contains(&value)
             .then_some(value as u32)
     }
+}
+
+/// The time that the element `ExportDate` gives, in seconds since 1970.
+fn parse_export_date(element: &BytesStart<'_>) -> Option<i64> {
+    let attribute = element
+        .attributes()
+        .with_checks(false)
+        .map_while(Result::ok)
+        .find(|attribute| matches!(attribute.key.as_ref(), "value"))?;
+    let (seconds, _) = parse_time(&attribute.value)?;
+    Some(seconds)
 }
 
 /// Reads a time such as `2026-03-02 08:00:00 +0100` as seconds since 1970, with its offset in

@@ -1,9 +1,10 @@
 //! Joins the records of an export with the stored ones, and makes each day's `steps` and `sleep`
 //! from all sources.
 //!
-//! No sample is ever removed, so exports can come in any order. Apple writes all times in the zone
-//! in which the export was made, so a later one may date a known sample a day earlier or later. It
-//! then stays on its first day.
+//! An export replaces the days from its first one on, so a sample that it lacks is removed. It
+//! changes no series that a newer export has written, and one without a date only adds. Apple
+//! writes all times in the zone in which the export was made, so a later one may date a known sample
+//! a day earlier or later. It then stays on its first day.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,6 +16,9 @@ use crate::import::{ImportItem, Records, Skipped};
 
 /// All series by measure, day and source.
 struct SeriesIndex(BTreeMap<(Measure, i32), BTreeMap<String, Series>>);
+
+/// The measure, the day and the source of a series.
+type SeriesKey = (Measure, i32, String);
 
 /// Merges the `health` records that were read from an export with the `stored` series. Returns the
 /// records to import in place of `imported`, including each affected day's `steps` and `sleep`, and
@@ -28,26 +32,33 @@ pub fn merge(imported: Records, stored: Vec<Series>) -> Result<(Records, Vec<Ski
         known.insert(series);
     }
 
-    let mut records = Records::default();
-    let mut skipped = Vec::new();
+    let mut reduced = known.drop_removed_samples(&imported);
+
     let mut step_days = BTreeSet::new();
     let mut sleep_days = BTreeSet::new();
-    for item in imported.iter() {
-        let mut series = series_of(&item).ok_or(Stopped::Crashed)?;
-        let samples = Sample::decode_all(&series.samples).ok_or(Stopped::Crashed)?;
+    let mut note_day = |measure: Measure, day: i32| {
         // A sample around midnight covers time of the next day.
-        let around = series.day - 1..=series.day + 1;
-        match series.measure {
+        let around = day - 1..=day + 1;
+        match measure {
             Measure::Steps => step_days.extend(around),
             Measure::Sleep | Measure::InBed => sleep_days.extend(around),
             Measure::Weight | Measure::Pulse => {}
         }
+    };
+
+    let mut records = Records::default();
+    let mut skipped = Vec::new();
+    for item in imported.iter() {
+        let mut series = series_of(&item).ok_or(Stopped::Crashed)?;
+        let samples = Sample::decode_all(&series.samples).ok_or(Stopped::Crashed)?;
+        note_day(series.measure, series.day);
 
         let samples = known.merge_samples(&mut series, samples);
         if !samples.is_empty() {
             match series.to_record(samples) {
                 Ok(item) => {
                     known.insert(series_of(&item).ok_or(Stopped::Crashed)?);
+                    reduced.remove(&(series.measure, series.day, series.source));
                     records.push(&item);
                 }
                 Err(skip) => skipped.push(skip),
@@ -55,14 +66,28 @@ pub fn merge(imported: Records, stored: Vec<Series>) -> Result<(Records, Vec<Ski
         }
     }
 
+    for (measure, day, source) in reduced {
+        note_day(measure, day);
+        if let Some(series) = known.get(measure, day, &source) {
+            // Fewer samples than were stored fit in a field, so only none at all fail.
+            let samples = Sample::decode_all(&series.samples).unwrap_or_default();
+            let item = series.to_record(samples);
+            records.push(&item.unwrap_or_else(|_| series.to_empty_record()));
+        }
+    }
+
+    // A day whose samples were all removed gets a record without a figure.
     for day in step_days {
-        let Some(total) = known.total(Measure::Steps, day) else {
+        if !known.has_day(Measure::Steps, day) {
             continue;
-        };
+        }
+
+        let total = known.total(Measure::Steps, day);
+        let count = total.map(|total| ("count", integer_value(total.steps())));
         records.push(&dated_record(
             &format!("steps/{}", date_of_day(day)),
             day,
-            vec![("count", integer_value(total.steps()))],
+            Vec::from_iter(count),
         ));
     }
 
@@ -78,7 +103,7 @@ pub fn merge(imported: Records, stored: Vec<Series>) -> Result<(Records, Vec<Ski
                 fields.push((name, total.hours()));
             }
         }
-        if !fields.is_empty() {
+        if known.has_day(Measure::Sleep, day) || known.has_day(Measure::InBed, day) {
             records.push(&dated_record(
                 &format!("sleep/{}", date_of_day(day)),
                 day,
@@ -111,12 +136,69 @@ impl SeriesIndex {
             .insert(series.source.clone(), series);
     }
 
+    fn get(&self, measure: Measure, day: i32, source: &str) -> Option<&Series> {
+        self.0.get(&(measure, day))?.get(source)
+    }
+
+    fn has_day(&self, measure: Measure, day: i32) -> bool {
+        self.0.contains_key(&(measure, day))
+    }
+
+    /// Drops the samples that the `imported` export should have and lacks, since the person has
+    /// removed them. Returns the series that have lost samples, or have none.
+    fn drop_removed_samples(&mut self, imported: &Records) -> BTreeSet<SeriesKey> {
+        let mut reduced = BTreeSet::new();
+        let first = imported.iter().next().as_ref().and_then(series_of);
+        let Some(exported) = first.and_then(|series| series.exported) else {
+            return reduced;
+        };
+        if self.0.is_empty() {
+            return reduced;
+        }
+
+        let mut export = Self(BTreeMap::new());
+        for series in imported.iter().filter_map(|item| series_of(&item)) {
+            export.insert(series);
+        }
+
+        // The export of a new phone lacks the days before it, of which nothing was removed.
+        let first_day = export.0.keys().map(|(_, day)| *day).min();
+        for series in self.0.values_mut().flat_map(BTreeMap::values_mut) {
+            if Some(series.day) < first_day || series.exported > Some(exported) {
+                continue;
+            }
+
+            let mut samples = Sample::decode_all(&series.samples).unwrap_or_default();
+            let count_before = samples.len();
+            let present = export.samples_around(series);
+            samples.retain(|sample| sample.start > exported || present.contains(sample));
+
+            let has_lost_samples = samples.len() < count_before;
+            if has_lost_samples {
+                series.samples = Sample::encode_all(&samples);
+                series.exported = Some(exported);
+            }
+            if has_lost_samples || samples.is_empty() {
+                reduced.insert((series.measure, series.day, series.source.clone()));
+            }
+        }
+        reduced
+    }
+
+    /// The samples with the measure and source of `series`, of its day and the two beside it.
+    fn samples_around(&self, series: &Series) -> BTreeSet<Sample> {
+        (series.day - 1..=series.day + 1)
+            .filter_map(|day| self.get(series.measure, day, &series.source))
+            .flat_map(|other| Sample::decode_all(&other.samples).unwrap_or_default())
+            .collect()
+    }
+
     /// Returns the new `samples` of `series` together with the known ones of the same day and
     /// source. Samples that are already known under the day before or after are dropped. If the day
     /// is known, `series` keeps the stored offset from UTC, and gets the better of the two device
-    /// types.
+    /// types. It keeps the stored time of export too, unless it brings a new sample.
     fn merge_samples(&self, series: &mut Series, mut samples: Vec<Sample>) -> Vec<Sample> {
-        let series_on = |day| self.0.get(&(series.measure, day))?.get(&series.source);
+        let series_on = |day| self.get(series.measure, day, &series.source);
         let same_day = series_on(series.day);
         let neighbours = [series_on(series.day - 1), series_on(series.day + 1)];
         for other in neighbours.into_iter().flatten() {
@@ -130,7 +212,18 @@ impl SeriesIndex {
         }
 
         if let Some(same) = same_day {
-            samples.extend(Sample::decode_all(&same.samples).unwrap_or_default());
+            // What an older export has beyond a newer one was removed in between.
+            if series.exported.is_some() && series.exported < same.exported {
+                samples.clear();
+            }
+
+            let stored = Sample::decode_all(&same.samples).unwrap_or_default();
+            samples.retain(|sample| stored.binary_search(sample).is_err());
+            if samples.is_empty() || series.exported.is_none() {
+                series.exported = same.exported;
+            }
+
+            samples.extend(stored);
             series.offset = same.offset.clone();
             series.device = same.device.min(series.device);
         }

@@ -13,7 +13,7 @@ use allod_api::HEALTH_KIND;
 use allod_protocol::model::{
     limits::VALUE_MAX_BYTES,
     path::FieldName,
-    value::{self, Decimal, Scalar, Value},
+    value::{self, Decimal, Moment, Scalar, Value},
 };
 use jiff::{Span, civil::Date};
 use serde::{Deserialize, Serialize};
@@ -24,6 +24,7 @@ use crate::import::{
 };
 
 pub(super) const DAY_SECONDS: i64 = 86_400;
+const SECOND_MICROS: i64 = 1_000_000;
 /// The stage of lying awake, which does not count as sleep.
 pub(super) const AWAKE: u32 = 2;
 const EPOCH: Date = jiff::civil::date(1970, 1, 1);
@@ -121,6 +122,15 @@ impl Sample {
         self.start..self.start + i64::from(self.seconds.max(1))
     }
 
+    /// Encodes the field `samples`.
+    pub(super) fn encode_all(samples: &[Self]) -> Vec<u8> {
+        let mut encoder = Encoder::default();
+        for sample in samples {
+            encoder.push(*sample);
+        }
+        encoder.bytes
+    }
+
     /// Decodes the field `samples`. Returns `None` if it is malformed or implausible.
     pub(super) fn decode_all(mut bytes: &[u8]) -> Option<Vec<Self>> {
         let mut samples = Vec::new();
@@ -190,6 +200,8 @@ pub struct Series {
     pub(super) device: Device,
     pub(super) offset: String,
     pub(super) samples: Vec<u8>,
+    /// When the export that last changed its samples was made, in seconds since 1970.
+    pub(super) exported: Option<i64>,
 }
 
 impl Series {
@@ -212,6 +224,7 @@ impl Series {
             device,
             offset,
             samples: Vec::new(),
+            exported: None,
         })
     }
 
@@ -233,6 +246,10 @@ impl Series {
             return None;
         }
 
+        let exported = match field("exported") {
+            Some(Value::Scalar(Scalar::Instant(at))) => Some(at.as_micros() / SECOND_MICROS),
+            _ => None,
+        };
         let series = Self {
             measure: Measure::iter().find(|known| known.name() == measure)?,
             day,
@@ -240,6 +257,7 @@ impl Series {
             device: Device::from_name(&text("device").unwrap_or_default()),
             offset: text("offset").unwrap_or_default(),
             samples: samples.to_vec(),
+            exported,
         };
         (series.id() == id).then_some(series)
     }
@@ -261,16 +279,13 @@ impl Series {
     pub(super) fn to_record(&self, mut samples: Vec<Sample>) -> Result<ImportItem, Skipped> {
         samples.sort_unstable();
         samples.dedup();
-        let mut encoder = Encoder::default();
-        for sample in &samples {
-            encoder.push(*sample);
-        }
+        let encoded = Sample::encode_all(&samples);
 
         let skipped = |reason| Skipped {
             place: Position::RowOf(format!("{HEALTH_KIND}/{}", self.id())),
             reason,
         };
-        if encoder.bytes.len() > VALUE_MAX_BYTES - LABEL_MAX_BYTES {
+        if encoded.len() > VALUE_MAX_BYTES - LABEL_MAX_BYTES {
             return Err(skipped(value_too_large("samples")));
         }
 
@@ -280,14 +295,7 @@ impl Series {
             .zip(values().max())
             .ok_or_else(|| skipped(Reason::NoValue {}))?;
         let count = samples.len() as u64;
-        let mut fields = vec![
-            ("offset", Value::text(&self.offset)),
-            ("measure", Value::text(self.measure.name())),
-            ("source", Value::text(&self.source)),
-            ("device", Value::text(self.device.as_str())),
-            ("unit", Value::text(self.measure.unit())),
-            ("count", integer_value(count)),
-        ];
+        let mut fields = self.describe(count);
 
         match self.measure {
             Measure::Weight | Measure::Pulse => {
@@ -315,12 +323,36 @@ impl Series {
             }
         }
 
-        fields.push(("samples", Value::Scalar(Scalar::Bytes(encoder.bytes))));
-        Ok(dated_record(
-            &format!("{HEALTH_KIND}/{}", self.id()),
-            self.day,
-            fields,
-        ))
+        Ok(self.record_with(fields, encoded))
+    }
+
+    /// Builds the record of a series whose samples were all removed. It has no figure, and its time
+    /// keeps an older export from bringing the samples back.
+    pub(super) fn to_empty_record(&self) -> ImportItem {
+        self.record_with(self.describe(0), Vec::new())
+    }
+
+    /// The fields of its record other than the figures and the samples.
+    fn describe(&self, count: u64) -> Vec<(&'static str, Value)> {
+        let mut fields = vec![
+            ("offset", Value::text(&self.offset)),
+            ("measure", Value::text(self.measure.name())),
+            ("source", Value::text(&self.source)),
+            ("device", Value::text(self.device.as_str())),
+            ("unit", Value::text(self.measure.unit())),
+            ("count", integer_value(count)),
+        ];
+
+        let micros = self.exported.and_then(|at| at.checked_mul(SECOND_MICROS));
+        if let Some(at) = micros.and_then(Moment::from_micros) {
+            fields.push(("exported", Value::Scalar(Scalar::Instant(at))));
+        }
+        fields
+    }
+
+    fn record_with(&self, mut fields: Vec<(&str, Value)>, samples: Vec<u8>) -> ImportItem {
+        fields.push(("samples", Value::Scalar(Scalar::Bytes(samples))));
+        dated_record(&format!("{HEALTH_KIND}/{}", self.id()), self.day, fields)
     }
 }
 

@@ -49,6 +49,12 @@ fn export(lines: &[&str]) -> String {
     export_in("+0100", lines)
 }
 
+/// An export that says that it was made on this day of March.
+fn export_of(day: u8, lines: &[&str]) -> String {
+    let date = format!("<ExportDate value=\"2026-03-0{day} 20:00:00 +0100\"/>");
+    export(lines).replace(HEAD, &format!("{HEAD}{date}"))
+}
+
 fn read(file: &[u8]) -> EncodedImport {
     import::read_encoded(file, Hints::default()).unwrap()
 }
@@ -211,6 +217,31 @@ fn exports_add_up_in_any_order_and_in_any_time_zone() {
         ],
     );
     assert_eq!(home(&[&older, &later, &in_summer]), home(&[&older, &later]));
+}
+
+#[test]
+fn a_newer_export_replaces_its_days_and_an_older_one_brings_nothing_back() {
+    let before = "BodyMass Scale 1_08:00 1_08:00 71 kg";
+    let right = "BodyMass Scale 2_08:00 2_08:00 70 kg";
+    let removed = [
+        "BodyMass Scale 2_09:00 2_09:00 170 kg",
+        "BodyMass Scale 3_09:00 3_09:00 180 kg",
+        "StepCount Watch 3_10:00 3_10:10 900",
+    ];
+    let older = export_of(4, &[&[before, right][..], &removed[..]].concat());
+    let newer = export_of(5, &[right]);
+    let weights = |exports: &[&str]| figures(&home(exports), HEALTH_KIND, "mean");
+
+    assert_eq!(weights(&[&older]), "1=71 2=120 3=180");
+    assert_eq!(weights(&[&older, &newer]), "1=71 2=70");
+    assert_eq!(figures(&home(&[&older, &newer]), "steps", "count"), "");
+    assert_eq!(home(&[&older, &newer, &older]), home(&[&older, &newer]));
+
+    let cut_off = newer.replace("</HealthData>", "");
+    assert_eq!(weights(&[&older, &cut_off]), weights(&[&older]));
+
+    let repeated = export_of(6, &[right]);
+    assert_eq!(home(&[&newer, &repeated]), home(&[&newer]));
 }
 
 #[test]
