@@ -25,7 +25,7 @@ use jiff::{Span, civil::Date, tz::TimeZone};
 use rust_decimal::{Decimal, RoundingStrategy, prelude::ToPrimitive};
 use strum::IntoStaticStr;
 
-use crate::{Books, Payment, readings::MeterReading};
+use crate::{Books, Payment, covered_share, readings::MeterReading};
 
 /// The lower ends of the age bands.
 pub const AGE_BANDS: [i16; 6] = [0, 18, 26, 35, 50, 65];
@@ -299,7 +299,7 @@ fn usage_by_day(readings: &[MeterReading], as_of: &AsOf) -> BTreeMap<Date, DayUs
 
 /// The monthly mean of `amounts`, rounded to `step`, as a text such as `1250 EUR`. Only the most
 /// frequent currency is included, and only those of the past twelve months that the person's own
-/// statements cover.
+/// statements cover. A partial month counts for its share of days.
 fn monthly_mean<'b>(
     books: &Books,
     amounts: impl Iterator<Item = (&'b Payment, Decimal)>,
@@ -316,7 +316,17 @@ fn monthly_mean<'b>(
             sum += amount;
         }
     }
-    let mean = round_to_step(sum / Decimal::from(months.len()), step, MONTHLY_MAX);
+
+    let lines = books.payments.iter().chain(&books.income);
+    let days: BTreeSet<Date> = lines
+        .filter(|line| !line.is_from_company && &*line.currency == currency)
+        .map(|line| line.day)
+        .collect();
+    let covered: Decimal = months
+        .iter()
+        .map(|month| covered_share(*month, &days))
+        .sum();
+    let mean = round_to_step(sum / covered, step, MONTHLY_MAX);
 
     // A file may have any text in its currency column, and that text must not be shared.
     let is_code = currency.len() == 3 && currency.bytes().all(|byte| byte.is_ascii_uppercase());

@@ -38,7 +38,7 @@ mod variants;
 
 pub use self::{
     books::{BOOK_KINDS, Books, OWNER_FIELDS},
-    calendar::{add_days, days_between},
+    calendar::{add_days, covered_share, days_between},
     categories::{CARD, FUTURE, all_groups},
     payment::Payment,
 };

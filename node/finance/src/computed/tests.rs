@@ -222,6 +222,22 @@ fn means(lines: &[&str]) -> Result<[Scalar; 2], MissingData> {
 }
 
 #[test]
+fn a_partial_month_counts_for_the_days_that_it_covers() {
+    for (first, last) in [
+        (date(2026, 9, 16), date(2026, 11, 30)),
+        (date(2026, 9, 1), date(2026, 11, 10)),
+    ] {
+        let days =
+            (0..=crate::days_between(first, last)).map(|later| crate::add_days(first, later));
+        let lines = Vec::from_iter(
+            days.map(|day| format!("{:02}-{:02} -100 EUR Epicerie", day.month(), day.day())),
+        );
+        let [spent, _] = means(&Vec::from_iter(lines.iter().map(String::as_str))).unwrap();
+        assert_eq!(spent, Scalar::Text("3000 EUR".to_owned()), "from {first}");
+    }
+}
+
+#[test]
 fn a_mean_needs_three_months_and_is_of_the_main_currency() {
     let texts = |texts: [&str; 2]| Ok(texts.map(|text| Scalar::Text(text.to_owned())));
     let rent = [

@@ -7,7 +7,7 @@ use std::{
 };
 
 use allod_api::{LEFT_OUT, ListSums, SumGroup, SumJson, SumPeriod};
-use allod_finance::{CARD, FUTURE, sums::INCOME};
+use allod_finance::{CARD, FUTURE, covered_share, sums::INCOME};
 use allod_messages::insights::{
     figures::{Series, group_name, months_before, parse_day, parse_number, share},
     period::{Period, payments_link},
@@ -76,6 +76,8 @@ pub(super) struct Spending {
     view: View,
     /// The first days of all months in which anything moved.
     months: BTreeSet<Date>,
+    /// The days with spending in the first two months, which show where the statements begin.
+    first_days: BTreeSet<Date>,
     by_month: Vec<SumJson>,
     future: Vec<SumJson>,
     categories: [Vec<SumJson>; 2],
@@ -98,6 +100,14 @@ impl Spending {
         let months: BTreeSet<Date> = chain!(&by_month, &earned, &others)
             .map(|sum| parse_day(&sum.from))
             .collect();
+
+        let mut first_days = BTreeSet::new();
+        if let Some(&first) = months.first() {
+            let start = Period::between(first, months_before(first, -1).last_of_month());
+            let daily = start.list_sums().group(SumGroup::None).by(SumPeriod::Day);
+            let sums = context.list_first_page(daily).await?;
+            first_days.extend(sums.iter().map(|sum| parse_day(&sum.from)));
+        }
 
         let view = View::from_query(
             context,
@@ -140,6 +150,7 @@ impl Spending {
         Ok(Self {
             view,
             months,
+            first_days,
             by_month,
             future,
             categories,
@@ -284,17 +295,29 @@ impl Spending {
     }
 
     /// The average of the chart's months. It leaves out the newest month, which may be incomplete.
+    /// The oldest counts for the share of its days that the statements cover.
     fn average(&self, unit: &str) -> Option<Decimal> {
         let spent = self.spent_by_month(unit);
         let whole_months =
             twelve_months(self.view.last, &spent).filter(|first| self.months.last() != Some(first));
-        let amounts = whole_months
-            .filter_map(|first| spent.get(&first).copied())
+        let firsts = whole_months
+            .filter(|first| spent.contains_key(first))
             .collect_vec();
-        if amounts.len() < 2 {
+        if firsts.len() < 2 {
             return None;
         }
-        Some((amounts.iter().sum::<Decimal>() / Decimal::from(amounts.len())).round_dp(2))
+
+        let mut total = Decimal::ZERO;
+        let mut covered = Decimal::ZERO;
+        for first in &firsts {
+            total += spent[first];
+            covered += if self.months.first() == Some(first) {
+                covered_share(*first, &self.first_days)
+            } else {
+                Decimal::ONE
+            };
+        }
+        Some((total / covered).round_dp(2))
     }
 
     fn render_tables(&self, context: &PageContext, unit: &str) -> Html {
