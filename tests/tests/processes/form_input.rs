@@ -37,6 +37,16 @@ fn an_added_detail_replaces_nothing_and_goes_to_no_company_unasked() {
 }
 
 #[test]
+fn a_changed_last_name_changes_the_contacts_title() {
+    let world = World::new(Engine::Sled);
+    let alice = world.person("alice");
+    alice.run("set 'contact/ben/name=Ben Roussel' contact/ben/family_name=Roussel");
+    alice.run("set contact/me/city=Lyon");
+    enter(&alice).submit(MINE, "/set", "path=contact/ben/family_name&value=Petit");
+    assert_eq!(alice.get("contact/ben/name"), "Ben Petit");
+}
+
+#[test]
 fn dates_numbers_and_labels_are_kept_as_they_were_meant() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
@@ -50,6 +60,7 @@ fn dates_numbers_and_labels_are_kept_as_they_were_meant() {
             .iter()
             .all(|part| refused.contains(part))
     );
+    assert!(!refused.contains("Nothing has changed"));
     page.submit(
         "/first/details",
         "/me",

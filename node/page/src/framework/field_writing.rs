@@ -201,7 +201,7 @@ fn correction_screen(
     };
     let content = html! {
         (headline(title.to_html()))
-        div #said role="alert" { (Notice::warning(html! { (reason) " " (say("page-trouble-safe")) })) }
+        div #said role="alert" { (Notice::warning(html! { (reason) })) }
         (context.form(Url::new("/set/again").with_param("then", return_path), inputs))
     };
     context.sheet(&title).response(content).into()

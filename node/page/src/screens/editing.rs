@@ -271,9 +271,45 @@ async fn write_value(
     value: &str,
 ) -> PageResult {
     let then = record_path(path);
+    let full_name = full_name_after(context, path, value).await?;
     let fields = [(path.to_owned(), value)];
     let answer = write_labelled_fields(context, &fields, sent.non_empty("what"), &then).await?;
+    if let Some((name_path, name)) = full_name {
+        write_fields(context, &[(name_path, name.as_str())], &then).await?;
+    }
     Ok(context.redirect_with_message(&then, render_saved(&answer, &fields)))
+}
+
+/// If `path` is a part of a contact's name, returns the path of the full name, which is its title,
+/// and that name with `value` as the part. A lent name stays, since the form doesn't say who gets it.
+async fn full_name_after(
+    context: &PageContext,
+    path: &str,
+    value: &str,
+) -> Result<Option<(String, String)>, PageError> {
+    let ("contact", id, "given_name" | "family_name") = split_path(path) else {
+        return Ok(None);
+    };
+
+    let name_path = format!("contact/{id}/name");
+    let saved = context
+        .load_fields_or_empty(&format!("contact/{id}"))
+        .await?;
+    let padded_text = |wanted: &str| {
+        let field = saved.iter().find(|field| field.path == wanted)?;
+        Some(format!(" {} ", stored_text(field)))
+    };
+    let (Some(name), Some(part)) = (padded_text(&name_path), padded_text(path)) else {
+        return Ok(None);
+    };
+
+    let following = OpenGrants::load_all(context).await?.following_changes();
+    if name.matches(&part).count() != 1 || !following.holders(&name_path).is_empty() {
+        return Ok(None);
+    }
+
+    let renamed = name.replace(&part, &format!(" {value} "));
+    Ok(Some((name_path, renamed.trim().to_owned())))
 }
 
 async fn set_corrected_values(context: PageContext, sent: FormData) -> PageResult {

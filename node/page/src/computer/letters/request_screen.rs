@@ -403,9 +403,16 @@ fn render_answer_source(view: &LetterJson) -> Html {
     let mut emails = proceeding.replies_by_arrival();
     emails.retain(|email| proceeding.can_file(email));
 
+    // The browser checks the day, since a form that is sent and refused loses its files.
+    let today = String::from(view.standing.today);
+    let posted = proceeding.posted_letters();
+    let earliest = posted.first().map(|first| String::from(first.sent.on));
+    let day = html! {
+        input type="date" id="on" name="on" value=(today.as_str()) min=[earliest.as_deref()] max=(today.as_str());
+    };
     let by_hand = html! {
         (render_file_field("letter-answer-file"))
-        (Field::date("on", "letter-answer-on", &String::from(view.standing.today)))
+        (labelled_control("on", &say("letter-answer-on"), day))
     };
     if emails.is_empty() {
         return by_hand;
