@@ -12,7 +12,7 @@ use allod_api::{
     ListImports, SUMMED_RECORDS_MAX, SkippedJson, Text, UndoImport, value_text,
 };
 use allod_client::IMPORT_DEADLINE;
-use allod_messages::{Facts, Lang, for_shell, plain};
+use allod_messages::{Facts, Lang, for_shell, imports::describe_omissions, plain};
 use allod_protocol::model::{id::ImportId, refusal::Code};
 use itertools::Itertools;
 
@@ -104,8 +104,8 @@ pub async fn import(
     Ok(())
 }
 
-/// Handles the values that were not imported because the change would reach a peer. At a terminal
-/// it asks whether to import them, and otherwise it says how to.
+/// Handles the values that were not imported because they are lent or typed. At a terminal it asks
+/// whether to import them, and otherwise it says how to.
 async fn resolve_held_back(
     batch: &ImportBatch<'_>,
     args: &ImportArgs,
@@ -167,9 +167,12 @@ fn count_released(totals: &mut ImportedJson, released: Vec<BroughtJson>) {
     }
 }
 
-/// Shows which peers would get other values, and asks.
+/// Shows which values would change, and for which peers, and asks.
 async fn confirm_held_back(held: &[HeldBackJson], more: u64, heading: &str) -> CliResult<bool> {
     eprint_line(&render_held_back(held, more, heading, ""));
+    if held.iter().all(|held| held.peer.is_empty()) {
+        return ask_yes_no("import-replace-ask").await;
+    }
     ask_yes_no(msg!("import-reach-ask", ..affected_peer_facts(held))).await
 }
 
@@ -202,6 +205,7 @@ fn rebuild_command_line(args: &ImportArgs) -> String {
 fn affected_peer_facts(held: &[HeldBackJson]) -> Facts {
     let names = held
         .iter()
+        .filter(|held| !held.peer.is_empty())
         .map(|held| plain(&held.peer))
         .sorted()
         .dedup()
@@ -209,27 +213,46 @@ fn affected_peer_facts(held: &[HeldBackJson]) -> Facts {
     facts!(count = names.len(), peers = names.join(", "))
 }
 
-/// Renders the held-back changes as a table below the message `id`, which may suggest the command
-/// line `again`. `more` counts the changes that the node did not list.
-fn render_held_back(held: &[HeldBackJson], more: u64, id: &str, again: &str) -> String {
-    let table = tabulate(held.iter().take(HELD_BACK_SHOWN), |held| {
-        row! {
-            "column-path" => held.path,
-            "column-now" => value_text(&held.now),
-            "column-then" => value_text(&held.then),
-            "column-peer" => held.peer,
-        }
-    });
+/// Renders the held-back changes: the lent values as a table below the message `id`, and then those
+/// that are only the person's own. The messages may suggest the command line `again`. `more` counts
+/// the changes that the node did not list.
+fn render_held_back(held: &[HeldBackJson], mut more: u64, id: &str, again: &str) -> String {
+    let own_id = if id == "import-held-back" {
+        "import-own-held-back"
+    } else {
+        "import-would-replace-own"
+    };
+    let (own, lent): (Vec<&HeldBackJson>, Vec<&HeldBackJson>) =
+        held.iter().partition(|held| held.peer.is_empty());
 
-    let more = (held.len().saturating_sub(HELD_BACK_SHOWN)) as u64 + more;
-    let mut lines = vec![
-        translate(msg!(id, again, ..affected_peer_facts(held))),
-        render_table(table),
-    ];
+    let mut lines = Vec::new();
+    for (id, changes) in [(id, lent), (own_id, own)] {
+        if changes.is_empty() {
+            continue;
+        }
+
+        more += changes.len().saturating_sub(HELD_BACK_SHOWN) as u64;
+        let shown = changes.into_iter().take(HELD_BACK_SHOWN);
+        lines.push(translate(msg!(id, again, ..affected_peer_facts(held))));
+        lines.push(render_table(tabulate(shown, held_back_row)));
+    }
+
     if more > 0 {
         lines.push(translate(msg!("import-and-more", count = more)));
     }
     lines.join("\n")
+}
+
+fn held_back_row(held: &HeldBackJson) -> Row {
+    let mut row: Row = row! {
+        "column-path" => held.path,
+        "column-now" => value_text(&held.now),
+        "column-then" => value_text(&held.then),
+    };
+    if !held.peer.is_empty() {
+        row.extend(row! { "column-peer" => held.peer });
+    }
+    row
 }
 
 /// Returns where and why a part was skipped, in the reader's language. Messages that only a newer
@@ -286,20 +309,10 @@ fn print_counts(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
         }
     }
 
-    // Held-back records count as unchanged, but are reported separately.
-    let unchanged = if answer.held_back.is_empty() {
-        answer.unchanged.saturating_sub(answer.stay_removed)
-    } else {
-        0
-    };
-    let is_all = u64::from(records.is_empty());
-    for (id, count) in [
-        ("import-unchanged", unchanged),
-        ("import-stay-removed", answer.stay_removed),
-    ] {
-        if count > 0 {
-            print_message(msg!(id, count, is_all))?;
-        }
+    let count = answer.already_known();
+    if count > 0 {
+        let is_all = u64::from(records.is_empty());
+        print_message(msg!("import-unchanged", count, is_all))?;
     }
 
     if let Some(count) = answer.originals
@@ -314,14 +327,12 @@ fn print_counts(args: &ImportArgs, answer: &ImportedJson) -> CliResult {
     if let Some(count) = answer.mail_replies.filter(|count| *count > 0) {
         print_message(msg!("companies-mail-replies", count))?;
     }
-    for skipped in &answer.skipped_mails {
-        print_message(msg!(skipped.why.message_id(), where = &skipped.place))?;
-    }
 
-    if let Some(count) = answer.other_documents
-        && answer.new > 0
-    {
-        print_message(msg!("import-other-documents", count))?;
+    for sentence in describe_omissions(answer) {
+        print_message(sentence)?;
+    }
+    if answer.other_documents.is_some() && answer.new > 0 {
+        print_message("import-statement-as-csv")?;
     }
     Ok(())
 }

@@ -100,7 +100,7 @@ node-import-nothing = { $has-skip ->
     .try = open the file to see what’s in it, or set its format with --format
 cli-file-too-large = { $path } is too large. The limit is { $mebibytes } MiB.
     .try = split the file, and import the parts one at a time
-cli-import-held-back = The details you lend weren’t changed.
+cli-import-held-back = The details you typed or lend weren’t changed.
     .try = the same command with --yes
 cli-import-skipped = { $count } { $count ->
     [one] part was
@@ -211,6 +211,10 @@ table-readings = { $what }{ $guesses ->
  }
 node-import-contradicts = Nothing was imported: this file disagrees with { $changed } of the { $known } values of “{ $field }” that Allod already has for the same records. For example, { $now } would become { $then }.
     .try = check that it’s the right file; to replace those values, use the same command with --yes
+import-own-ask = Is this your own export?
+import-own-lead = Say yes only if you made this file. It can then set your details, rules and terms, and mark bills as paid.
+import-own-yes = Yes, it’s mine
+import-own-no = No, leave those out
 import-replace-ask = Replace them with the values in this file?
 import-things = { $count } { $kind ->
     [company] { $count ->
@@ -371,6 +375,8 @@ import-held-back = These weren’t changed, because { $peers } { $count ->
     [one] has
    *[other] have
  } them. To change them too: { $again } --yes
+import-own-held-back = These weren’t changed, because they’re your own values. To replace them: { $again } --yes
+import-would-replace-own = This would replace your own values:
 import-undo-held-back = These weren’t undone, because { $peers } { $count ->
     [one] has
    *[other] have
@@ -428,7 +434,8 @@ import-where-why = { $place }: { $why }
 import-other-documents = Allod found no bills in { $count } { $count ->
     [one] PDF
    *[other] PDFs
- }. To import payments from a bank statement, get it as a CSV file: allod import --how bank
+ }.
+import-statement-as-csv = To import payments from a bank statement, get it as a CSV file: allod import --how bank
 import-looks-like = { $looks_like ->
     [pdf] a PDF
     [zip] a ZIP archive or an office document
@@ -547,6 +554,10 @@ import-skip-more = { $count } more { $count ->
    *[other] were
  } left out for similar reasons
 import-skip-reserved = this could change your rules, terms, letters or payment corrections; if you made this file yourself, import it again with allod import and --me or --kind { $kind }
+import-skip-origins = the sender or the mark as paid was left out of { $records } { $records ->
+    [one] document
+   *[other] documents
+ }; if this is your own export, import it again as yours (--me)
 import-skip-pending = this is still pending; it will be in a later file
 import-skip-cut-off = the file is cut off or damaged here
 import-skip-other-thing = this starts a section that Allod doesn’t read ({ $what })
@@ -593,7 +604,7 @@ import-from-health = Get your steps, sleep, weight and pulse from Apple Health
 import-how-health =
     On your iPhone, open the Health app. Tap your picture at the top, then Export All Health Data.
     Send the archive to this computer. Using AirDrop or a cable keeps it away from other companies.
-    Import the archive as it is. It can be any size, and a later one only adds what’s new.
+    Import the archive as it is. It can be any size, and a later one updates your days.
 import-from-orders = Get your orders from Amazon
 import-how-orders =
     Open Your Account, then Request Your Data. Choose Your Orders.
@@ -613,12 +624,12 @@ no-imports = You haven’t imported any files yet.
 
 help-import = Import files, list or undo imports, or watch a folder for new files
 help-import-file = Files, folders or ZIP archives: bank statements, contacts, meter readings, calendars, orders, tables, JSON
-help-import-me = Save your own card from the file as contact/me
+help-import-me = The file is your own card, or your own export with your rules and your marks as paid
 help-import-dry-run = Show what would happen without saving anything
 help-import-strict = Exit with code 1 if something was left out or held back
 help-import-undo = Undo an import, except for what has changed since; allod import list lists the ids
-help-import-yes = Also change details that you lend, and replace values that the file contradicts
-help-import-more = Importing a file again changes nothing. Allod asks before it changes anything that you lend. Without a terminal, it leaves those details as they are and lists them in held_back. Add --yes to change them.
+help-import-yes = Also change details that you typed or lend, and replace values that the file contradicts
+help-import-more = Importing a file again changes nothing. Allod asks before it changes anything that you typed or lend. Without a terminal, it leaves those details as they are and lists them in held_back. Add --yes to change them.
 help-import-list = List the files you’ve imported, newest first
 help-import-format = Read it in this format, such as csv or ofx [default: detect it]
 help-import-how = Show where to get these files: bank, contacts, energy, calendar, orders, health or mail

@@ -651,7 +651,7 @@ fn is_technical(path: &str) -> bool {
                     | "other_instalments"
             )
             | ("company_log", _, "addresses" | "lines")
-            | ("health", _, "offset" | "samples")
+            | ("health", _, "offset" | "samples" | "exported")
             | ("event", _, "repeats")
             | ("renewal", _, "payments" | "quote_request")
     )
