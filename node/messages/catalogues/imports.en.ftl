@@ -40,12 +40,37 @@ node-import-item-too-large = Item { $item } of the file is too large for a recor
     .try = put the file’s objects in a single array, or one per line
 node-import-too-many-columns = The table has { $columns } columns. The limit is { $most }.
     .try = remove the columns you don’t need
-node-import-unknown = This is { import-looks-like }, which Allod can’t read.
+# The page shows only the first line, so that names the remedy too where it is simple.
+node-import-unknown = This is { import-looks-like }, which Allod { $looks_like ->
+    [gzip] can’t read until you unpack it
+    [tar] can’t read until you unpack it
+    [seven-zip] can’t read until you unpack it
+    [rar] can’t read until you unpack it
+    [compressed] can’t read until you unpack it
+    [markup-table] can’t read until you save it as .xlsx or CSV
+    [old-office] can’t read until you save it as .xlsx, CSV or PDF
+   *[other] can’t read
+ }.
     .try = { $looks_like ->
-        [old-office] open it in a spreadsheet program, and save it as .xlsx or CSV
+        [gzip] { import-try-unpack }
+        [tar] { import-try-unpack }
+        [seven-zip] { import-try-unpack }
+        [rar] { import-try-unpack }
+        [compressed] { import-try-unpack }
+        [too-large] { import-try-unpack }
+        [zip] unpack it if it is an archive; save a spreadsheet as .xlsx or CSV, and another document as PDF
+        [old-office] open it, and save it as .xlsx or CSV if it is a spreadsheet, or otherwise as PDF
+        [markup-table] open it in a spreadsheet program, and save it as .xlsx or CSV
+        [markup] get it as CSV or PDF; a browser can print a web page to PDF
+        [sqlite] export its tables as CSV, and import those
         [picture] allod bill add FILE --company NAME --amount AMOUNT --due DAY, if it is a bill
-       *[other] allod import FILE --format vcard|csv|json, if it is one of these
+        [empty] download or export it again
+        [damaged] download it again; if it has a password, unpack it or save it without one
+        [invitation] allod peer accept, with the code that the file contains
+        [plain-text] allod import FILE --format vcard|csv|json, if it is one of these
+       *[other] get the data in a format that Allod reads: allod import --how
     }
+import-try-unpack = unpack it first, and import what was in it
 node-import-needs-kind = What’s in the rows of this { $format } file?
     .try = allod import FILE --kind contact, if they are people; otherwise transaction, consumption, document…
 node-import-no-header = Line { $line } should contain the column names, but "{ $cell }" isn’t a name.
@@ -433,6 +458,10 @@ import-looks-like = { $looks_like ->
     [pdf] a PDF
     [zip] a ZIP archive or an office document
     [gzip] a gzip archive
+    [tar] a tar archive
+    [seven-zip] a 7z archive
+    [rar] a RAR archive
+    [compressed] a file compressed with bzip2, xz or Zstandard
     [picture] a picture
     [sqlite] an SQLite database
     [medical-record] an ECG or a medical record from Apple Health
@@ -444,6 +473,7 @@ import-looks-like = { $looks_like ->
     [too-large] a file that’s too large when unpacked
     [invitation] an invitation
     [markup] XML or HTML
+    [markup-table] a table in HTML or XML
     [plain-text] plain text
     [cut-cards] a vCard file with no complete card
     [no-cards] a file without BEGIN:VCARD

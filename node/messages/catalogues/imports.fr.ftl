@@ -40,12 +40,36 @@ node-import-item-too-large = L’élément { $item } du fichier est trop gros po
     .try = mettre les objets du fichier dans une seule liste, ou un par ligne
 node-import-too-many-columns = Le tableau a { $columns } colonnes. Le maximum est de { $most }.
     .try = enlever les colonnes inutiles
-node-import-unknown = Le fichier semble être { import-looks-like }. Allod ne sait pas le lire.
+node-import-unknown = Le fichier semble être { import-looks-like }. { $looks_like ->
+    [gzip] Décompressez-le pour qu’Allod puisse le lire
+    [tar] Décompressez-le pour qu’Allod puisse le lire
+    [seven-zip] Décompressez-le pour qu’Allod puisse le lire
+    [rar] Décompressez-le pour qu’Allod puisse le lire
+    [compressed] Décompressez-le pour qu’Allod puisse le lire
+    [markup-table] Enregistrez-le en .xlsx ou en CSV pour qu’Allod puisse le lire
+    [old-office] Enregistrez-le en .xlsx, en CSV ou en PDF pour qu’Allod puisse le lire
+   *[other] Allod ne sait pas le lire
+ }.
     .try = { $looks_like ->
-        [old-office] l’ouvrir dans un tableur, puis l’enregistrer en .xlsx ou en CSV
+        [gzip] { import-try-unpack }
+        [tar] { import-try-unpack }
+        [seven-zip] { import-try-unpack }
+        [rar] { import-try-unpack }
+        [compressed] { import-try-unpack }
+        [too-large] { import-try-unpack }
+        [zip] décompresser une archive, enregistrer un classeur en .xlsx ou en CSV, et un autre document en PDF
+        [old-office] l’ouvrir, puis l’enregistrer en .xlsx ou en CSV si c’est un classeur, sinon en PDF
+        [markup-table] l’ouvrir dans un tableur, puis l’enregistrer en .xlsx ou en CSV
+        [markup] l’obtenir en CSV ou en PDF ; un navigateur sait imprimer une page web en PDF
+        [sqlite] exporter ses tables en CSV, puis les importer
         [picture] allod bill add FICHIER --company NOM --amount MONTANT --due DATE, si c’est une facture
-       *[other] allod import FICHIER --format vcard|csv|json, si c’en est un
+        [empty] le télécharger ou l’exporter de nouveau
+        [damaged] le télécharger de nouveau ; s’il est protégé, le décompresser ou l’enregistrer sans mot de passe
+        [invitation] allod peer accept, avec le code que contient le fichier
+        [plain-text] allod import FICHIER --format vcard|csv|json, si c’en est un
+       *[other] obtenir les données dans un format qu’Allod sait lire : allod import --how
     }
+import-try-unpack = le décompresser d’abord, puis importer son contenu
 node-import-needs-kind = Que représentent les lignes de ce fichier { $format } ?
     .try = allod import FICHIER --kind contact, si ce sont des personnes ; sinon transaction, consumption, document…
 node-import-no-header = La ligne { $line } devrait nommer les colonnes, mais « { $cell } » n’est pas un nom.
@@ -428,6 +452,10 @@ import-looks-like = { $looks_like ->
     [pdf] un PDF
     [zip] une archive ZIP ou un document de bureautique
     [gzip] une archive gzip
+    [tar] une archive tar
+    [seven-zip] une archive 7z
+    [rar] une archive RAR
+    [compressed] un fichier compressé avec bzip2, xz ou Zstandard
     [picture] une image
     [sqlite] une base SQLite
     [medical-record] un ECG ou un dossier médical de l’app Santé
@@ -439,6 +467,7 @@ import-looks-like = { $looks_like ->
     [too-large] un fichier trop gros une fois décompressé
     [invitation] une invitation
     [markup] du XML ou du HTML
+    [markup-table] un tableau en HTML ou en XML
     [plain-text] du texte simple
     [cut-cards] un fichier vCard sans une seule carte entière
     [no-cards] un fichier sans BEGIN:VCARD

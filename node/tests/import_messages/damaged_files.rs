@@ -459,6 +459,57 @@ fn what_went_wrong_is_said_in_the_language_of_the_reader() {
 }
 
 #[test]
+fn a_refusal_names_the_file_and_advises_what_works_for_it() {
+    const UNPACK: &str = "unpack it first, and import what was in it";
+    const SAVE: &str = "open it in a spreadsheet program, and save it as .xlsx or CSV";
+    let tar = [&b"notes.vcf"[..], &[0; 248], b"ustar\0"].concat();
+
+    for (bytes, what, advice) in [
+        (&b"\x1f\x8b\x08\0"[..], "a gzip archive", UNPACK),
+        (&tar[..], "a tar archive", UNPACK),
+        (b"7z\xbc\xaf\x27\x1c\0", "a 7z archive", UNPACK),
+        (b"Rar!\x1a\x07\x01\0", "a RAR archive", UNPACK),
+        (b"BZh91AY&SY\x01", "a file compressed with bzip2", UNPACK),
+        (
+            b"<html><TABLE>\n<TR><TD>1,20</TD></TR>\n",
+            "a table in HTML",
+            SAVE,
+        ),
+        (
+            b"<Workbook xmlns='urn:schemas-microsoft-com:office:spreadsheet'>",
+            "a table in HTML or XML",
+            SAVE,
+        ),
+        (b"<html><p>Hello</p>", "XML or HTML", "get it as CSV or PDF"),
+        (
+            b"{\\rtf1 Hello}",
+            "an old office document",
+            "open it, and save it",
+        ),
+        (
+            b"SQLite format 3\0",
+            "an SQLite database",
+            "export its tables",
+        ),
+        (
+            b"\x00\x01\x02\x03\x00",
+            "binary data",
+            "get the data in a format",
+        ),
+        (b"", "an empty file", "download or export it again"),
+    ] {
+        let refused = import::read(bytes, Hints::new("bank.xls", None, None));
+        let failure = Failure::from(refused.unwrap_err());
+        let [english, french] = [Lang::English, Lang::French].map(|lang| {
+            Messages::of(lang).two_lines(Message::new(failure.id, failure.facts.clone().into()))
+        });
+        assert!(english.0.contains(what), "{english:?}");
+        assert!(english.1.starts_with(advice), "{english:?}");
+        assert!(!french.1.contains("--format"), "{french:?}");
+    }
+}
+
+#[test]
 fn what_would_fill_the_memory_is_refused() {
     let read = |text: &str, name: &str| {
         import::read(

@@ -138,6 +138,9 @@ fn detect_by_prefix(text: &str) -> Option<LooksLike> {
     if text.starts_with("From ") && text.contains("\nFrom:") {
         return Some(LooksLike::Mail);
     }
+    if text.starts_with('<') && has_table(text) {
+        return Some(LooksLike::MarkupTable);
+    }
 
     let starts = |prefix: &str| {
         text.get(..prefix.len())
@@ -147,6 +150,13 @@ fn detect_by_prefix(text: &str) -> Option<LooksLike> {
         .iter()
         .find(|(prefix, _)| starts(prefix))
         .map(|(_, what)| *what)
+}
+
+/// Whether HTML or XML holds a table that a spreadsheet program opens.
+fn has_table(markup: &str) -> bool {
+    let markup = markup.to_ascii_lowercase();
+    (markup.contains("<table") && markup.contains("<td"))
+        || markup.contains("urn:schemas-microsoft-com:office:spreadsheet")
 }
 
 pub(super) fn is_workbook(bytes: &[u8]) -> bool {

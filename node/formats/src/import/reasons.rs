@@ -241,6 +241,11 @@ pub enum LooksLike {
     Pdf,
     Zip,
     Gzip,
+    Tar,
+    SevenZip,
+    Rar,
+    /// A file that bzip2, xz or Zstandard has compressed.
+    Compressed,
     Picture,
     Sqlite,
     OldOffice,
@@ -253,6 +258,8 @@ pub enum LooksLike {
     TooLarge,
     Invitation,
     Markup,
+    /// A table in HTML or in Excel's old XML, which some banks offer as an Excel file.
+    MarkupTable,
     PlainText,
     /// A vCard file without one whole card.
     CutCards,
