@@ -635,3 +635,57 @@ fn a_line_without_a_day_may_end_in_more_empty_cells_than_there_are_columns() {
     );
     assert_eq!((imported.records.len(), imported.skipped.len()), (2, 1));
 }
+
+#[test]
+fn blanks_after_a_separator_and_a_spreadsheets_guards_are_no_part_of_a_value() {
+    for (row, expected) in [
+        (
+            "Ida Lund, ida@example.org, 8000, Aarhus ",
+            "Ida Lund|8000|Aarhus",
+        ),
+        (
+            "Ida Lund,ida@example.org,'01100,'s-Gravenzande",
+            "Ida Lund|01100|'s-Gravenzande",
+        ),
+        (
+            "Ida Lund,ida@example.org,=\"01100\",'=Home",
+            "Ida Lund|01100|=Home",
+        ),
+        (
+            "Ida Lund,ida@example.org,'1012 AB','70s Town",
+            "Ida Lund|1012 AB|'70s Town",
+        ),
+        (
+            "Ida Lund, ida@example.org, \"8000\", \"Aarhus, C\"",
+            "Ida Lund|8000|Aarhus, C",
+        ),
+    ] {
+        let imported = read(
+            format!("Name, Email, Postcode, City\n{row}\n").as_bytes(),
+            "contact",
+        );
+        let record = &imported.records[0];
+        let values = ["name", "postcode", "city"].map(|field| value(record, field));
+        assert_eq!(values.join("|"), expected);
+        assert_eq!(value(record, "email"), "ida@example.org");
+    }
+
+    let guarded = payments(
+        "Konto:;=\"AT00 1234\"\nWährung:;=\"EUR\"\n\nDatum;Text;Betrag\n21.03.2026; \"Tee\"; \"-1,99\"\n",
+    );
+    assert_eq!(
+        column(&guarded, "account currency description amount"),
+        ["AT00 1234 EUR Tee -1.99"]
+    );
+}
+
+#[test]
+fn a_guarded_identifier_identifies_its_row_as_it_is_written() {
+    let imported = read(
+        b"ID,Name,Email\n'0042,Ida Lund,ida@example.org\n",
+        "contact",
+    );
+    let record = &imported.records[0];
+    assert_eq!(value(record, "source_id"), "0042");
+    assert_eq!(record.identity.source_id.as_deref(), Some("id:::'0042"));
+}

@@ -154,6 +154,44 @@ impl Affixes {
     }
 }
 
+/// Whether blanks stand between a cell's separator and its quotation mark, as in `a, "b"`.
+pub(super) fn is_quoted_after_blank(cell: &str) -> bool {
+    cell.starts_with(' ') && cell.trim_start().starts_with('"')
+}
+
+/// A cell's text without the blanks around it, and without what only guards it from a spreadsheet:
+/// the formula `="0042"`, or an apostrophe before a code or a formula. `'s-Hertogenbosch` keeps its
+/// apostrophe.
+pub(super) fn bare_text(cell: &str) -> &str {
+    let text = cell.trim();
+    // After a blank, a quotation mark does not open a cell, so the pair is still there.
+    let opening = if is_quoted_after_blank(cell) {
+        "\""
+    } else {
+        "=\""
+    };
+    if let Some(quoted) = text
+        .strip_prefix(opening)
+        .and_then(|rest| rest.strip_suffix('"'))
+        && !quoted.contains('"')
+    {
+        return quoted.trim();
+    }
+
+    let Some(guarded) = text.strip_prefix('\'') else {
+        return text;
+    };
+    let is_code = guarded.contains(|letter: char| letter.is_ascii_digit())
+        && !guarded.contains(char::is_lowercase);
+    if is_code {
+        guarded.strip_suffix('\'').unwrap_or(guarded)
+    } else if guarded.starts_with(['=', '+', '-', '@']) {
+        guarded
+    } else {
+        text
+    }
+}
+
 /// Strips whitespace, bidirectional marks, and the quoting that keeps a spreadsheet from
 /// reformatting a cell.
 fn unquote(text: &str) -> &str {
@@ -161,6 +199,7 @@ fn unquote(text: &str) -> &str {
         letter.is_whitespace() || matches!(letter, '\u{200e}' | '\u{200f}')
     });
     text.strip_prefix("=\"")
+        .or_else(|| text.strip_prefix('"'))
         .and_then(|text| text.strip_suffix('"'))
         .unwrap_or(text.trim_matches('\''))
 }

@@ -4,7 +4,9 @@ use std::borrow::Cow;
 
 use csv::{ReaderBuilder, StringRecord};
 
-use crate::import::{Position, Reason, limits::UNCLOSED_QUOTES_MAX};
+use crate::import::{
+    Position, Reason, cell_parsing::is_quoted_after_blank, limits::UNCLOSED_QUOTES_MAX,
+};
 
 /// The cell separators, most reliable first. A comma may also be a decimal separator.
 pub(super) const SEPARATORS: [char; 4] = [';', '\t', '|', ','];
@@ -128,7 +130,7 @@ impl Iterator for Rows<'_> {
             Some(length) if !closes_its_quotes(row, self.separator) => length,
             _ => {
                 return Some(Row {
-                    cells,
+                    cells: join_quoted_after_blank(cells, self.separator),
                     line,
                     open_quote: None,
                 });
@@ -154,6 +156,35 @@ impl Iterator for Rows<'_> {
             open_quote: Some(Reason::OpenQuote {}),
         })
     }
+}
+
+/// Rejoins the parts of a cell such as the second of `a, "b, c"`, which the reader takes for
+/// unquoted. The row stays as it is if such a quotation mark never closes.
+fn join_quoted_after_blank(cells: StringRecord, separator: char) -> StringRecord {
+    let has_odd_quotes = |cell: &str| !cell.matches('"').count().is_multiple_of(2);
+    let opens = |cell: &str| is_quoted_after_blank(cell) && has_odd_quotes(cell);
+    if !cells.iter().any(opens) {
+        return cells;
+    }
+
+    let mut joined = StringRecord::new();
+    let mut whole = String::new();
+    let mut is_open = false;
+    for cell in &cells {
+        whole.push_str(cell);
+        is_open = if is_open {
+            !has_odd_quotes(cell)
+        } else {
+            opens(cell)
+        };
+        if is_open {
+            whole.push(separator);
+        } else {
+            joined.push_field(&whole);
+            whole.clear();
+        }
+    }
+    if is_open { cells } else { joined }
 }
 
 /// Whether each quotation mark that opens a cell of this row has a partner at the cell's end.

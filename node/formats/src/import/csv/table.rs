@@ -25,7 +25,7 @@ use super::{
 };
 use crate::import::{
     Collector, Hints, ImportError, Reason,
-    cell_parsing::{parse_instant, strip_time},
+    cell_parsing::{bare_text, parse_instant, strip_time},
     digest::{Digest, DigestBuilder},
     too_many_fields,
 };
@@ -89,7 +89,7 @@ impl Preamble {
     pub(super) fn read_line(&mut self, cells: &StringRecord) {
         let parts: Vec<&str> = cells
             .iter()
-            .flat_map(|cell| cell.split(':'))
+            .flat_map(|cell| bare_text(cell).split(':'))
             .map(str::trim)
             .filter(|part| !part.is_empty())
             .collect();
@@ -318,19 +318,20 @@ impl<'k> Table<'k> {
             identifying_text: identifying_text.as_deref(),
             source_id: identifier
                 .and_then(|column| Some((columns[column].plain_title.as_str(), cell(column)?))),
-            about: self.about_column.and_then(cell),
+            about: self.about_column.and_then(cell).map(bare_text),
             content: self.content_digest(&row.cells, &suffix),
         };
         drafts.push(draft, &fields);
     }
 
     /// Converts the cells of a row to fields, and reports those that don't have their column's
-    /// type.
+    /// type. A row's identity comes from its cells as they are written, and not from these values.
     fn parse_cells(&self, row: &Row, collected: &mut Collector) -> Vec<(FieldName, Value)> {
         let position = row.position();
         let mut fields = Vec::with_capacity(self.columns.len() + 2);
         for (index, (column, cell)) in self.columns.iter().zip(&row.cells).enumerate() {
-            if cell.trim().is_empty() || self.is_consumed(index) {
+            let cell = bare_text(cell);
+            if cell.is_empty() || self.is_consumed(index) {
                 continue;
             }
 
@@ -348,7 +349,7 @@ impl<'k> Table<'k> {
             if column.value_type == Some(Type::Date) && !is_text && strip_time(cell).1 {
                 let text_field = format!("{name}{ORIGINAL_TEXT_SUFFIX}");
                 if self.columns.index_of(&text_field).is_none() {
-                    fields.push((field_name(&text_field), Value::text(cell.trim().to_owned())));
+                    fields.push((field_name(&text_field), Value::text(cell.to_owned())));
                 }
             }
             if let Some(value) = collected.check_value(value, &position, &column.title) {
@@ -530,20 +531,15 @@ impl<'k> Table<'k> {
 impl Column {
     /// The cell as the column's type, or as text if it does not read as that.
     fn parse_cell(&self, cell: &str) -> Value {
-        let trimmed = cell.trim();
         let scalar = match self.value_type {
             Some(Type::Decimal) => self
                 .number_format
-                .parse_amount(trimmed)
+                .parse_amount(cell)
                 .map(|amount| Scalar::Decimal(amount.signed())),
-            Some(Type::Integer) => trimmed.parse().ok().map(Scalar::Integer),
-            Some(Type::Boolean) => trimmed
-                .to_ascii_lowercase()
-                .parse()
-                .ok()
-                .map(Scalar::Boolean),
-            Some(Type::Date) => self.parse_date(trimmed, self.century).map(Scalar::Date),
-            Some(Type::Instant) => parse_instant(trimmed).map(Scalar::Instant),
+            Some(Type::Integer) => cell.parse().ok().map(Scalar::Integer),
+            Some(Type::Boolean) => cell.to_ascii_lowercase().parse().ok().map(Scalar::Boolean),
+            Some(Type::Date) => self.parse_date(cell, self.century).map(Scalar::Date),
+            Some(Type::Instant) => parse_instant(cell).map(Scalar::Instant),
             Some(Type::List) => return Value::List(vec![Scalar::Text(cell.to_owned())]),
             Some(Type::Text | Type::Bytes | Type::Map) | None => None,
         };
