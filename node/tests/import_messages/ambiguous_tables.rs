@@ -409,3 +409,25 @@ fn what_is_proposed_follows_the_evidence_in_the_table() {
         "RUB"
     );
 }
+
+#[test]
+fn a_column_of_miles_or_the_like_is_never_guessed_as_the_amount() {
+    for (titles, first, second) in [
+        ("Distance (miles),Fare Amount", "2.1,9.5", "7.3,21.8"),
+        ("Trip km,Fare", "-2.1,9.5", "-7.3,21.8"),
+        ("Rating,Total Amount", "4.5,9.5", "3.5,21.8"),
+        ("Distance,Odometer,Paid", "2.1,102.1,9.5", "7.3,109.4,21.8"),
+        ("Minutes,Distance fare (EUR)", "12.5,9.5", "30.5,21.8"),
+    ] {
+        let table =
+            format!("When,To,{titles}\n2026-03-14,Harbour,{first}\n2026-03-15,Airport,{second}\n");
+        let asked = question(read(&table, ""));
+        assert_eq!(rows(&table, &asked.map, "amount"), "-9.5|-21.8", "{titles}");
+    }
+
+    let walks = read("When,To,Distance (km)\n2026-03-14,Harbour,2.1\n", "");
+    assert!(
+        matches!(walks, Err(ImportError::NeedsKind { .. })),
+        "{walks:?}"
+    );
+}

@@ -62,6 +62,7 @@ pub struct ColumnWords {
     pub payer: HashSet<String>,
     pub card: HashSet<String>,
     pub amount: HashSet<String>,
+    pub quantity: HashSet<String>,
     pub net: HashSet<String>,
     pub cents: HashSet<String>,
     pub direction: HashSet<String>,

@@ -266,6 +266,13 @@ impl Column {
         self.plain_title.split('_').any(|word| words.contains(word))
     }
 
+    /// Whether most cells are numbers, and the title does not say that they are miles or the like.
+    pub(super) fn may_hold_amounts(&self) -> bool {
+        self.stats.are_mostly_numbers()
+            && (self.measure.is_some_and(is_currency)
+                || !self.title_has_word(&WORDS.columns.quantity))
+    }
+
     /// Whether its title says that fees are already deducted.
     pub(super) fn is_net(&self) -> bool {
         self.title_has_word(&WORDS.columns.net)
@@ -436,7 +443,7 @@ impl Columns {
         Digest::from_parts(forms.chain([separator.to_string()])).short_hex()
     }
 
-    /// Whether there is a column of dates and another of numbers. Columns whose titles name a field
+    /// Whether there is a column of dates and another of amounts. Columns whose titles name a field
     /// of `schema` are ignored.
     pub(super) fn may_be_payments(&self, schema: Option<&Schema>) -> bool {
         let is_explained = |column: &Column| {
@@ -453,7 +460,7 @@ impl Columns {
         };
         let mut days = others().filter(|(_, column)| column.stats.fits_type(Type::Date));
         days.any(|(day, _)| {
-            others().any(|(index, column)| index != day && column.stats.are_mostly_numbers())
+            others().any(|(index, column)| index != day && column.may_hold_amounts())
         })
     }
 

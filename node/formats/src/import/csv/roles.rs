@@ -50,7 +50,7 @@ pub(super) fn find_by_running_balance(
 ) -> Option<(AmountColumns, usize)> {
     let rows = &sample[..sample.len().min(PROOF_ROWS_MAX)];
     let numeric: Vec<(usize, Values)> = (0..columns.len())
-        .filter(|index| columns[*index].stats.are_mostly_numbers())
+        .filter(|index| columns[*index].may_hold_amounts())
         .take(PROOF_COLUMNS_MAX)
         .map(|index| {
             (
@@ -342,7 +342,7 @@ impl Table<'_> {
             let may_answer = |(index, column): (usize, &Column)| match topic {
                 _ if self.is_consumed(index) => false,
                 Topic::Credit => {
-                    column.stats.are_mostly_numbers()
+                    column.may_hold_amounts()
                         && column
                             .field
                             .as_ref()
@@ -477,7 +477,7 @@ impl Table<'_> {
     fn check_titled_amounts(&mut self, amounts: AmountColumns) -> AmountColumns {
         let columns = &self.columns;
         let rows = &self.sample[..];
-        let mut others = self.unassigned_columns(|column| column.stats.are_mostly_numbers());
+        let mut others = self.unassigned_columns(Column::may_hold_amounts);
         others.retain(|index| !amounts.includes(*index));
         let find_complement = |own: usize| {
             let holds_money = |other: &usize| {
@@ -566,18 +566,20 @@ impl Table<'_> {
 
         let columns = &self.columns;
         let rows = &self.sample[..];
-        let numbers = self.unassigned_columns(|column| column.stats.are_mostly_numbers());
-        let money = self.unassigned_columns(|column| {
-            column.stats.are_mostly_numbers() && column.stats.may_be_money()
-        });
+        let numbers = self.unassigned_columns(Column::may_hold_amounts);
+        let money = self
+            .unassigned_columns(|column| column.may_hold_amounts() && column.stats.may_be_money());
         let likely = if money.is_empty() { &numbers } else { &money };
         let likely = &likely[..likely.len().min(PROOF_COLUMNS_MAX)];
         let has_minus = |index: &&usize| {
             rows.iter()
                 .any(|row| parse_number(columns, row, **index).is_some_and(Decimal::is_negative))
         };
+        let titled = likely
+            .iter()
+            .find(|index| columns[**index].title_has_word(&WORDS.columns.amount));
 
-        let Some(&amount) = likely.iter().find(has_minus).or(likely.first()) else {
+        let Some(&amount) = likely.iter().find(has_minus).or(titled).or(likely.first()) else {
             // A statement without payments has no cells that could confirm a title.
             return columns.find_by_field_title(schema, "amount").map(|amount| {
                 AmountColumns::Single {
