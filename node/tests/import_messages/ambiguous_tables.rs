@@ -431,3 +431,82 @@ fn a_column_of_miles_or_the_like_is_never_guessed_as_the_amount() {
         "{walks:?}"
     );
 }
+
+/// A statement whose only known text column is empty.
+const UNLABELLED: &str = "Datum;Art;Avis;Betrag;Label\n\
+    14.03.2026;Buchung;EINKAUF DORFLADEN AU;-3,10;\n15.03.2026;Buchung;MIETE HAUS AM SEE;-900,00;\n";
+
+#[test]
+fn a_table_asks_for_its_payee_if_an_unused_column_says_more_than_the_known_text() {
+    for (table, field, expected) in [
+        (
+            UNLABELLED,
+            "description",
+            "EINKAUF DORFLADEN AU|MIETE HAUS AM SEE",
+        ),
+        (
+            "Date;Payee;Channel;Story;Amount\n2026-03-14;;App;Oak Books;-3,10\n",
+            "description",
+            "Oak Books",
+        ),
+        (
+            "Data;Descrizione;Dettagli;Importo\n2026-03-14;Addebito;ACQUE DEL COLLE SRL;-31,00\n\
+             2026-03-15;Carta;FORNO ALBA TORINO;-2,00\n",
+            "counterparty",
+            "ACQUE DEL COLLE SRL|FORNO ALBA TORINO",
+        ),
+        (
+            "Date;Text;Where;Amount\n2026-03-14;Card 01;Oak;-3,10\n2026-03-15;Card 02;Elm;-2,00\n",
+            "counterparty",
+            "Oak|Elm",
+        ),
+        (
+            "Date;Text;Where;Amount\n2026-03-14;Everyday account;Oak;-3,10\n\
+             2026-03-15;Everyday account;Elm;-2,00\n2026-03-16;Everyday account;Oak;-1,00\n",
+            "counterparty",
+            "Oak|Elm|Oak",
+        ),
+    ] {
+        let asked = question(read(table, ""));
+        assert_eq!(asked.unsure, [Topic::Counterparty], "{table}");
+        let shown: Vec<_> = asked.rows.iter().map(|row| row.payee.as_str()).collect();
+        assert_eq!(shown.join("|"), expected, "{table}");
+        assert_eq!(rows(table, &asked.map, field), expected, "{}", asked.map);
+    }
+}
+
+#[test]
+fn an_address_a_product_or_a_longer_form_of_the_description_raises_no_question() {
+    for (title, cell) in [
+        ("Address", "12 Harbour Street in Salem"),
+        ("Product", "Everyday-Saver"),
+        ("On your statement", "OAK BOOKS SALEM OR"),
+    ] {
+        let table = format!("Date;Description;Amount;{title}\n2026-03-14;Oak Books;-3,10;{cell}\n");
+        assert_eq!(rows(&table, "", "description"), "Oak Books");
+    }
+}
+
+#[test]
+fn a_map_that_names_an_empty_text_column_has_not_answered_who_was_paid() {
+    let asked = question(read(UNLABELLED, "columns.description = 'Label'"));
+    assert_eq!(asked.unsure, [Topic::Counterparty]);
+    assert_eq!(asked.rows[0].payee, "EINKAUF DORFLADEN AU");
+    assert!(read(UNLABELLED, &asked.map).is_ok(), "{}", asked.map);
+}
+
+#[test]
+fn a_row_is_recognised_whichever_column_gives_its_payee() {
+    let exact_key = |map: &str| {
+        let imported = read(UNLABELLED, map).unwrap();
+        let keys = &imported.records[0].identity.natural_keys;
+        keys.iter()
+            .find(|key| key.starts_with("cells:"))
+            .unwrap()
+            .clone()
+    };
+    assert_eq!(
+        exact_key("columns.counterparty = 0"),
+        exact_key("columns.description = 'Avis'")
+    );
+}

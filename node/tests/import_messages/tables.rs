@@ -491,10 +491,25 @@ fn sample(name: &str) -> Vec<u8> {
     fs::read(folder.join(name)).unwrap_or_else(|missing| panic!("{name}: {missing}"))
 }
 
+/// Reads a sample. Only the one that has its payees in a second description may ask about them.
+fn read_sample(name: &str, word: &str) -> Imported {
+    let bytes = sample(name);
+    if name != "swiss-apostrophes.csv" {
+        return read(&bytes, word);
+    }
+
+    let ImportError::Unsure(asked) = refused(str::from_utf8(&bytes).unwrap()) else {
+        panic!("{name} asks nothing")
+    };
+    assert_eq!(asked.unsure, [Topic::Counterparty]);
+    assert_eq!(asked.rows[0].payee, "RÉGIE DU LAC");
+    crate::read_as_written(&bytes, Hints::new("x.csv", None, Some(&kind(word)))).unwrap()
+}
+
 #[test]
 fn tables_of_many_banks_come_in_whole() {
     for (name, word, records) in SAMPLES {
-        let imported = read(&sample(name), word);
+        let imported = read_sample(name, word);
         assert_eq!(
             imported.records.len(),
             records,
@@ -573,7 +588,7 @@ fn tables_of_many_banks_come_in_whole() {
         ),
     ] {
         assert_eq!(
-            column(&read(&sample(name), "transaction"), fields)[row],
+            column(&read_sample(name, "transaction"), fields)[row],
             expected,
             "{name}"
         );

@@ -9,8 +9,8 @@
 //! [`map::TableMap`] is the person's answer.
 //!
 //! The text is read twice: first to classify the columns, then to convert the rows. `table` holds
-//! the state of one table. `roles`, `readings`, `skipping`, `signs` and `preview` are the steps
-//! that work on it, and the other modules don't know it.
+//! the state of one table. `roles`, `payee`, `readings`, `skipping`, `signs` and `preview` are the
+//! steps that work on it, and the other modules don't know it.
 
 mod balance;
 mod columns;
@@ -21,6 +21,7 @@ mod identity;
 pub(crate) mod memory;
 pub(crate) mod meter;
 mod money;
+mod payee;
 pub(crate) mod preview;
 mod readings;
 mod roles;

@@ -182,7 +182,7 @@ impl Table<'_> {
         name("date", self.date_column);
         let payee = ["counterparty", "description"]
             .into_iter()
-            .find(|field| self.columns.index_of(field).is_some());
+            .find(|field| self.filled_column(field).is_some());
         name(
             payee.unwrap_or("counterparty"),
             payee.and_then(|field| self.columns.index_of(field)),

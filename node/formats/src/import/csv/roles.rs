@@ -1,4 +1,4 @@
-//! Finds the date, amount, direction, payee and currency columns that no map or title names.
+//! Finds the date, amount, direction and currency columns that no map or title names.
 //!
 //! A column counts as found if the cells leave no choice, or if the running balance proves it.
 //! Otherwise the likeliest one is taken for the preview, and its topic is marked as unsure.
@@ -265,7 +265,7 @@ impl Table<'_> {
     }
 
     /// Whether a column says if a payment is booked, pending or cancelled.
-    fn is_status_column(&self, index: usize) -> bool {
+    pub(super) fn is_status_column(&self, index: usize) -> bool {
         let column = &self.columns[index];
         let is_text = PAYMENT_TEXT_FIELDS
             .iter()
@@ -366,7 +366,7 @@ impl Table<'_> {
     }
 
     /// The columns that have no field yet and qualify.
-    fn unassigned_columns(&self, qualifies: impl Fn(&Column) -> bool) -> Vec<usize> {
+    pub(super) fn unassigned_columns(&self, qualifies: impl Fn(&Column) -> bool) -> Vec<usize> {
         let all = self.columns.iter().enumerate();
         all.filter(|(_, column)| column.field.is_none() && qualifies(column))
             .map(|(index, _)| index)
@@ -710,90 +710,6 @@ impl Table<'_> {
             list.get_or_insert_default().extend(new);
         }
         directions
-    }
-
-    /// Assigns the field `counterparty` to the column that names the other party. If no column
-    /// holds a text about the payment, the one with the most text becomes the `description`. A
-    /// doubtful choice is marked as unsure.
-    fn find_payee(&mut self, schema: &Schema, amounts: AmountColumns) {
-        let way = match amounts {
-            AmountColumns::Single { direction: way, .. } => way,
-            AmountColumns::Split { .. } => None,
-        };
-        let mut texts = self.unassigned_columns(|column| column.stats.are_texts());
-        texts.retain(|index| ![way, self.identifier_column].contains(&Some(*index)));
-        let columns = &self.columns;
-        let is_filled = |field: &str| {
-            columns
-                .index_of(field)
-                .is_some_and(|index| columns[index].stats.filled > 0)
-        };
-
-        let titled = texts.iter().copied().find(|index| {
-            let column = &columns[*index];
-            // A name that is the same in every row, or comes next to a payee column, is the account
-            // holder's.
-            let has_own_title = columns
-                .index_of("counterparty")
-                .is_some_and(|own| columns[own].plain_title != "counterparty");
-            let is_holder = has_own_title || column.stats.is_constant() && is_filled("description");
-            let is_payee = column.title_has_word(&WORDS.columns.payee)
-                && !column.title_has_word(&WORDS.columns.not_a_name);
-            (is_payee || WORDS.columns.name.contains(&column.plain_title) && !is_holder)
-                && !column.stats.are_accounts()
-        });
-
-        if let Some(titled) = titled
-            && self.map.column("counterparty").is_none()
-            && !is_filled("counterparty")
-        {
-            if let Some(empty) = self.columns.index_of("counterparty") {
-                self.columns[empty].field = None;
-            }
-            self.columns.assign(titled, schema, "counterparty");
-        }
-
-        let has_text = PAYMENT_TEXT_FIELDS
-            .iter()
-            .any(|field| self.columns.index_of(field).is_some());
-        if self.map.column("counterparty").is_some()
-            || self.map.has_column("description")
-            || self.hints.about.is_some()
-        {
-            return;
-        }
-
-        // A description that never changes describes the account.
-        let column = |index: &usize| &self.columns[*index];
-        let is_description_constant = self.columns.index_of("counterparty").is_none()
-            && self
-                .columns
-                .index_of("description")
-                .is_some_and(|own| column(&own).stats.is_constant());
-        let varying = texts
-            .iter()
-            .copied()
-            .filter(|index| is_description_constant && !column(index).stats.is_constant());
-        if let Some(longest) = varying.max_by_key(|index| column(index).stats.total_bytes) {
-            self.columns.assign(longest, schema, "counterparty");
-            self.unsure.insert(Topic::Counterparty);
-        }
-        if has_text {
-            return;
-        }
-
-        let rank = |index: &usize| {
-            (
-                self.columns[*index].stats.distinct_values().len() != 1,
-                self.columns[*index].stats.total_bytes,
-            )
-        };
-        if let Some(longest) = texts.iter().copied().max_by_key(rank) {
-            self.columns.assign(longest, schema, "description");
-            if self.columns.have_titles() && texts.len() > 1 {
-                self.unsure.insert(Topic::Counterparty);
-            }
-        }
     }
 
     /// Finds the currency column. Of several, it prefers the one right after the amount, and then
