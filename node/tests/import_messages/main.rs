@@ -5,6 +5,7 @@ mod contacts;
 mod damaged_files;
 #[path = "../../formats/tests/import/inspect.rs"]
 mod inspect;
+mod json;
 mod tables;
 
 use inspect::*;

@@ -318,6 +318,19 @@ fn parse_magnitude(body: &str, point: char) -> Option<Decimal> {
     Some(Decimal::new(coefficient, scale))
 }
 
+/// Writes a number that is known to have a decimal point as a cell that can be read in one way
+/// only: 1.234 could be thousands, and 1.2340 cannot.
+pub(super) fn unambiguous_number(text: String) -> String {
+    if text
+        .split_once('.')
+        .is_some_and(|(_, fraction)| fraction.len() == 3)
+    {
+        text + "0"
+    } else {
+        text
+    }
+}
+
 fn thousands_separator_for(point: char) -> char {
     if point == '.' { ',' } else { '.' }
 }

@@ -21,6 +21,7 @@ mod identity;
 pub(crate) mod memory;
 pub(crate) mod meter;
 mod money;
+pub(super) mod objects;
 mod payee;
 pub(crate) mod preview;
 mod readings;
@@ -29,6 +30,8 @@ mod rows;
 mod signs;
 mod skipping;
 mod table;
+
+use std::collections::HashMap;
 
 use allod_api::{
     file_format::Format,
@@ -51,7 +54,7 @@ use self::{
     table::{Preamble, Table},
 };
 use super::{
-    Collector, EncodedImport, Hints, ImportError, Notes, Position, Reason,
+    Collector, EncodedImport, Hints, ImportError, Notes, Position, Reason, RecordIdentity,
     limits::{COLUMNS_MAX, HEADER_SEARCH_LINES, RECORDS_MAX},
     text::decode,
 };
@@ -136,9 +139,22 @@ pub(super) fn read_titled_rows(
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
     let (text, encoding) = decode(bytes);
     let text = normalise_line_ends(&text);
-    let (mut separators, text, first_line) = match parse_separator_line(&text) {
+    let mut imported = read_text(&text, HashMap::new(), hints, Collector::for_file(bytes))?;
+    imported.notes.encoding = encoding.name();
+    Ok(imported)
+}
+
+/// Reads a decoded table whose lines end in `\n`, and adds its records to `collected`.
+/// `other_identities` has, by line, the identities that rows have besides those of their cells.
+fn read_text(
+    text: &str,
+    other_identities: HashMap<u64, RecordIdentity>,
+    hints: &Hints<'_>,
+    mut collected: Collector,
+) -> Result<EncodedImport, ImportError> {
+    let (mut separators, text, first_line) = match parse_separator_line(text) {
         Some((separator, rest)) => (vec![separator], rest, 2),
-        None => (SEPARATORS.to_vec(), &*text, 1),
+        None => (SEPARATORS.to_vec(), text, 1),
     };
     if let Some(separator) = hints.map.and_then(|map| map.separator) {
         separators = vec![separator];
@@ -161,9 +177,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, Imp
     };
     let has_header = at.is_some();
 
-    let mut collected = Collector::for_file(bytes);
     let notes = Notes {
-        encoding: encoding.name(),
         separator: Some(separator),
         ..Notes::default()
     };
@@ -220,7 +234,7 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, Imp
         return Err(ImportError::Unsure(Box::new(preview)));
     }
 
-    collect_records(&kind, drafts, &mut collected)?;
+    collect_records(&kind, drafts, other_identities, &mut collected)?;
     source.report_undecodable_lines(&mut collected);
     collected
         .skipped

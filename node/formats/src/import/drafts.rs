@@ -167,17 +167,15 @@ impl<'k> Drafts<'k> {
         }
     }
 
-    /// Assigns the ids and identities, and adds the drafts to `collected` as records. Duplicates
-    /// are skipped with the reason `duplicate_reason`. Fails if the file exceeds a limit.
-    pub(super) fn collect_records(
-        self,
-        duplicate_reason: &Reason,
-        collected: &mut Collector,
-    ) -> Result<(), ImportError> {
+    pub(super) fn as_mut_slice(&mut self) -> &mut [Draft] {
+        &mut self.drafts
+    }
+
+    /// The identity of each draft, in their order.
+    pub(super) fn identities(&self) -> Vec<RecordIdentity> {
         let shared = shared_identifiers(&self.drafts);
         let mut counts: HashMap<Digest, usize> = HashMap::new();
-        let identities: Vec<RecordIdentity> = self
-            .drafts
+        self.drafts
             .iter()
             .map(|draft| {
                 let count = counts.entry(draft.content).or_insert(0);
@@ -191,8 +189,27 @@ impl<'k> Drafts<'k> {
                     natural_keys: self.likely_identities(draft, *count),
                 }
             })
-            .collect();
+            .collect()
+    }
 
+    /// Assigns the ids and identities, and adds the drafts to `collected` as records. Duplicates
+    /// are skipped with the reason `duplicate_reason`. Fails if the file exceeds a limit.
+    pub(super) fn collect_records(
+        self,
+        duplicate_reason: &Reason,
+        collected: &mut Collector,
+    ) -> Result<(), ImportError> {
+        let identities = self.identities();
+        self.collect_identified(identities, duplicate_reason, collected)
+    }
+
+    /// Like [`Self::collect_records`], with identities that were taken before the fields changed.
+    pub(super) fn collect_identified(
+        self,
+        identities: Vec<RecordIdentity>,
+        duplicate_reason: &Reason,
+        collected: &mut Collector,
+    ) -> Result<(), ImportError> {
         let mut order: Vec<usize> = (0..self.drafts.len()).collect();
         order.sort_by_cached_key(|index| {
             let RecordIdentity {

@@ -11,6 +11,10 @@
 //! `{"version":3,"items":[…]}` and `{"data":{"items":[…]}}` are wrappers, and their items are the
 //! records. An object with an id, a name or fields of the schema is itself a record that contains a
 //! list.
+//!
+//! Payments are read as the rows of a table, except those of our own export, which states each type.
+
+mod typing;
 
 use std::{collections::HashMap, fmt};
 
@@ -36,6 +40,8 @@ use serde_json::{Value as Json, error::Category, value::RawValue};
 
 use super::{
     Collector, EncodedImport, Hints, ImportError, ImportItem, JsonFault, Notes, Position, Reason,
+    cell_parsing::unambiguous_number,
+    csv::objects::Objects,
     digest::DigestBuilder,
     drafts::{Draft, Drafts, normalise_uid},
     limits::{JSON_ITEM_MAX_BYTES, RECORDS_MAX},
@@ -55,23 +61,28 @@ const WRAPPINGS_MAX: usize = 6;
 const IDENTIFIERS: [&str; 6] = ["uid", "uuid", "guid", "id_str", "id", "_id"];
 /// An identifier of this length is unlikely to collide with another service's.
 const IDENTIFIER_MIN_BYTES: usize = 8;
+/// The members that an item's identity takes its name from.
+const NAME_MEMBERS: [&str; 3] = ["name", "given_name", "family_name"];
 
 pub(super) fn recognises(text: &str) -> bool {
     text.starts_with(['{', '['])
 }
 
 /// Reads a file of one or more JSON documents into records. Unless it is an export of Allod,
-/// `hints` must name their kind. Fails on invalid JSON, and then imports nothing.
+/// `hints` or their map must name their kind. Fails on invalid JSON, and then imports nothing.
+/// Payments also have the errors of a table.
 pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
-    let kind = hints.kind;
+    let kind = hints.kind.or_else(|| hints.map?.kind.as_ref());
     let (text, encoding) = decode(bytes);
     let schema = kind.and_then(Schema::for_kind);
     let mut reader = Reader {
         text: &text,
         kind,
+        requested_kind: hints.kind,
         schema,
         naming: FieldNamer::new(schema),
         drafts: kind.map(Drafts::new),
+        payments: Objects::default(),
         collected: Collector::for_file(bytes),
         item_count: 0,
         is_export: false,
@@ -82,37 +93,23 @@ pub(super) fn read(bytes: &[u8], hints: &Hints<'_>) -> Result<EncodedImport, Imp
         reader.read_document(document.map_err(|broken| reader.syntax_error(&broken))?)?;
     }
 
-    let Reader {
-        drafts,
-        mut collected,
-        is_export,
-        ..
-    } = reader;
-    if let Some(drafts) = drafts {
-        drafts.collect_records(&Reason::SameItem {}, &mut collected)?;
-    }
-
-    let format = if is_export {
-        Format::Allod
-    } else {
-        Format::Json
-    };
-    Ok(collected.finish(
-        format,
-        Notes {
-            encoding: encoding.name(),
-            ..Notes::default()
-        },
-    ))
+    let mut imported = reader.finish(hints)?;
+    imported.notes.encoding = encoding.name();
+    Ok(imported)
 }
 
 /// The state of reading one file.
 struct Reader<'t, 'k> {
     text: &'t str,
+    /// The kind of the items.
     kind: Option<&'k Kind>,
+    /// The only kind that is taken from an export.
+    requested_kind: Option<&'k Kind>,
     schema: Option<&'static Schema>,
     naming: FieldNamer<'static>,
+    /// A draft for each item. That of a payment holds only what identifies it.
     drafts: Option<Drafts<'k>>,
+    payments: Objects,
     collected: Collector,
     item_count: u64,
     is_export: bool,
@@ -137,6 +134,30 @@ enum Level {
 }
 
 impl<'t> Reader<'t, '_> {
+    /// Turns the items into records.
+    fn finish(mut self, hints: &Hints<'_>) -> Result<EncodedImport, ImportError> {
+        let format = if self.is_export {
+            Format::Allod
+        } else {
+            Format::Json
+        };
+
+        if let Some(mut drafts) = self.drafts {
+            // An item is identified as it is written, so that no reading of it makes a duplicate.
+            let identities = drafts.identities();
+            if !self.payments.is_empty() {
+                let table = self.payments.read(identities, hints, self.collected)?;
+                return Ok(EncodedImport { format, ..table });
+            }
+
+            if let Some(schema) = self.schema {
+                typing::type_texts(schema, drafts.as_mut_slice(), &mut self.collected);
+            }
+            drafts.collect_identified(identities, &Reason::SameItem {}, &mut self.collected)?;
+        }
+        Ok(self.collected.finish(format, Notes::default()))
+    }
+
     /// Imports one top-level JSON value: an array of items, an export of Allod, or a single item or
     /// wrapper.
     fn read_document(&mut self, document: &'t RawValue) -> Result<(), ImportError> {
@@ -375,10 +396,20 @@ impl<'t> Reader<'t, '_> {
             });
         };
 
-        let flat = flatten(members);
+        let mut flat = flatten(members);
         if flat.len() > FIELDS_PER_RECORD_MAX {
             self.collected.skip(position, too_many_fields(flat.len()));
             return Ok(());
+        }
+
+        let is_payment = self.kind.is_some_and(|kind| kind.as_str() == "transaction");
+        let mut cells: Vec<(String, String)> = Vec::new();
+        if is_payment {
+            cells.extend(
+                flat.iter()
+                    .map(|(name, json)| (name.clone(), to_cell(json))),
+            );
+            flat.retain(|(name, _)| NAME_MEMBERS.contains(&name.as_str()));
         }
 
         let (names, values): (Vec<_>, Vec<_>) = flat.into_iter().unzip();
@@ -393,9 +424,17 @@ impl<'t> Reader<'t, '_> {
             }
         }
 
-        if fields.is_empty() {
+        let is_empty = if is_payment {
+            cells.iter().all(|(_, cell)| cell.trim().is_empty())
+        } else {
+            fields.is_empty()
+        };
+        if is_empty {
             self.collected.skip(position, Reason::NoValue {});
             return Ok(());
+        }
+        if is_payment {
+            self.payments.push(self.item_count, cells)?;
         }
 
         let mut content = DigestBuilder::default();
@@ -451,7 +490,7 @@ impl<'t> Reader<'t, '_> {
             return Ok(());
         };
 
-        if let Some(kind) = self.kind.filter(|kind| **kind != record.kind) {
+        if let Some(kind) = self.requested_kind.filter(|kind| **kind != record.kind) {
             let wanted = kind.to_string();
             let kind = record.kind.to_string();
             self.collected
@@ -469,7 +508,7 @@ impl<'t> Reader<'t, '_> {
                 .is_some_and(|source| source.starts_with(SOURCE_PREFIX));
             match member[ACCEPTED_MEMBER].as_bool() {
                 Some(false) => gift_reason = Some(Reason::WaitingGift {}),
-                None if is_gift && self.kind.is_none() => {
+                None if is_gift && self.requested_kind.is_none() => {
                     gift_reason = Some(Reason::OlderGift {
                         kind: record.kind.to_string(),
                     });
@@ -663,6 +702,20 @@ fn flatten_into<'j>(
             }
             _ => flat.push((fit_name(path.clone(), &path), json)),
         }
+    }
+}
+
+/// A member as the cell of a table. A number keeps its zeros, which show that it is not in cents.
+fn to_cell(json: &Json) -> String {
+    let Json::Number(number) = json else {
+        return convert_value(None, json).to_string();
+    };
+
+    let written = number.to_string();
+    if written.contains(['e', 'E']) {
+        unambiguous_number(convert_value(None, json).to_string())
+    } else {
+        unambiguous_number(written)
     }
 }
 

@@ -12,7 +12,9 @@ use calamine::{DataRef, Reader, Xlsx};
 use zip::ZipArchive;
 
 use super::{
-    EncodedImport, Hints, ImportError, LooksLike, Position, Reason, Skipped, detect,
+    EncodedImport, Hints, ImportError, LooksLike, Position, Reason, Skipped,
+    cell_parsing::unambiguous_number,
+    detect,
     limits::{COLUMNS_MAX, FILE_MAX_BYTES, RECORDS_MAX},
 };
 
@@ -222,15 +224,7 @@ fn format_cell(cell: &DataRef<'_>) -> String {
                 .parse()
                 .unwrap_or(*number)
                 .to_string();
-            // 1.234 could be thousands, and 1.2340 cannot.
-            if text
-                .split_once('.')
-                .is_some_and(|(_, fraction)| fraction.len() == 3)
-            {
-                text + "0"
-            } else {
-                text
-            }
+            unambiguous_number(text)
         }
         DataRef::DateTime(time) => match time.to_ymd_hms_milli() {
             (year, month, day, 0, 0, 0, _) => format!("{year:04}-{month:02}-{day:02}"),

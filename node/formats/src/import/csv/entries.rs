@@ -3,6 +3,8 @@
 //! They get ids and identities by the same rules as table rows, so overlapping exports create no
 //! duplicates.
 
+use std::collections::HashMap;
+
 use allod_api::file_format::Format;
 use allod_protocol::model::{
     path::{FieldName, ID_FIELD, Kind},
@@ -241,7 +243,7 @@ impl Entries {
         mut self,
         format: Format,
     ) -> Result<EncodedImport, ImportError> {
-        collect_records(&self.kind, self.drafts, &mut self.collected)?;
+        collect_records(&self.kind, self.drafts, HashMap::new(), &mut self.collected)?;
         Ok(self.collected.finish(format, Notes::default()))
     }
 }

@@ -62,11 +62,12 @@ struct Rank {
 }
 
 /// Gives rows their ids and identities, and adds them to `collected` as records. If the kind's ids
-/// come from names, as those of contacts do, a duplicate row is skipped. Fails if the file exceeds
-/// a limit.
+/// come from names, as those of contacts do, a duplicate row is skipped. A row is also found by
+/// the identity that `other_identities` has for its line. Fails if the file exceeds a limit.
 pub(super) fn collect_records(
     kind: &Kind,
     mut drafts: RowDrafts,
+    mut other_identities: HashMap<u64, RecordIdentity>,
     collected: &mut Collector,
 ) -> Result<(), ImportError> {
     let keyed_schema = Schema::for_kind(kind).filter(|schema| !schema.key.is_empty());
@@ -94,7 +95,11 @@ pub(super) fn collect_records(
         } else {
             vec![format!("row:{}:{}", rank.key, rank.number_by_key)]
         };
-        let identity = build_identity(&draft, rank, likely);
+        let mut identity = build_identity(&draft, rank, likely);
+        if let Some(other) = other_identities.remove(&draft.line) {
+            add_identity(&mut identity, other);
+        }
+
         let about = draft.about.map(str::to_owned);
         collected.add_record(
             ImportItem {
@@ -255,6 +260,18 @@ fn build_identity(
     RecordIdentity {
         source_id: source_identity(draft),
         natural_keys: likely,
+    }
+}
+
+/// Lets a row's identity find the record that is stored under `other` too. The other identifier
+/// wins, since a record has only one.
+fn add_identity(identity: &mut RecordIdentity, other: RecordIdentity) {
+    if other.source_id.is_some() {
+        identity.source_id = other.source_id;
+    }
+    for key in other.natural_keys {
+        let former = format!("{}{key}", RecordIdentity::FORMER_PREFIX);
+        identity.natural_keys.push(former);
     }
 }
 
