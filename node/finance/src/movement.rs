@@ -1,11 +1,13 @@
 //! Reads the rows of bank statements, and classifies each as spending, income or a transfer.
 
 use std::{
+    borrow::Cow,
     collections::{BTreeSet, HashMap},
     sync::Arc,
 };
 
 use allod_api::Means;
+use allod_text::{subfields, vocabulary::Direction};
 use jiff::tz::TimeZone;
 use rust_decimal::Decimal;
 
@@ -146,11 +148,46 @@ pub(super) struct Movements {
     currencies: [Vec<Arc<str>>; 2],
 }
 
+/// The texts of a row. A label such as `/NAME/Molenaar/REMI/Nieuwe band` counts as the fields that
+/// it holds, whichever format brought it.
+struct RowTexts<'r> {
+    row: &'r Row,
+    /// The field with such a label, if there is one.
+    label_field: Option<&'static str>,
+    parts: Vec<(Cow<'static, str>, &'r str)>,
+}
+
+impl<'r> RowTexts<'r> {
+    fn new(row: &'r Row, direction: Direction) -> Self {
+        let label_field = ["counterparty", "description"]
+            .into_iter()
+            .find(|field| subfields::recognises(row.short_text(field)));
+        let parts = label_field.map(|field| subfields::parse(row.short_text(field), direction));
+        Self {
+            row,
+            label_field,
+            parts: parts.unwrap_or_default(),
+        }
+    }
+
+    /// A field's text. One that the row has by itself wins over a part of its label.
+    fn get(&self, field: &str) -> &'r str {
+        let own = self.row.short_text(field);
+        if !own.is_empty() && self.label_field != Some(field) {
+            return own;
+        }
+
+        let mut parts = self.parts.iter();
+        let part = parts.find(|(name, text)| name == field && !text.is_empty());
+        part.map_or("", |(_, text)| *text)
+    }
+}
+
 impl AccountNumbers {
     /// Collects the account numbers of a row: the counterparty's account, and the description if it
     /// may be a transfer's and has enough digits for an IBAN. `reading` is the row's parsed label.
     /// Returns `None` if there is neither.
-    fn read(row: &Row, description: &str, reading: &ParsedTexts) -> Option<Box<Self>> {
+    fn read(fields: &RowTexts<'_>, description: &str, reading: &ParsedTexts) -> Option<Box<Self>> {
         let may_name_account = matches!(reading.label.means, Means::Transfer | Means::Unknown)
             && !is_cash_or_fee(reading.category);
         let has_digits = description.bytes().filter(u8::is_ascii_digit).count() >= 10;
@@ -160,7 +197,7 @@ impl AccountNumbers {
             String::new()
         };
 
-        let other_account = compact_reference(row.short_text("counterparty_account"));
+        let other_account = compact_reference(fields.get("counterparty_account"));
         if other_account.is_empty() && in_label.is_empty() {
             return None;
         }
@@ -232,11 +269,16 @@ impl Movements {
         }
 
         let is_credit = signed > Decimal::ZERO;
-        let texts =
-            PaymentTexts::from_fields(|field| row.short_text(field), is_credit, owner.country);
+        let direction = if is_credit {
+            Direction::In
+        } else {
+            Direction::Out
+        };
+        let fields = RowTexts::new(row, direction);
+        let texts = PaymentTexts::from_fields(|field| fields.get(field), is_credit, owner.country);
         let reading = self.labels.parse(&texts, owner);
         let role = guess_role(row, &reading, is_credit, company);
-        let numbers = AccountNumbers::read(row, texts.description, &reading);
+        let numbers = AccountNumbers::read(&fields, texts.description, &reading);
         let ledger =
             self.find_or_add_ledger(row, if company.is_none() { Some(owner) } else { None });
         let typed = typed_category(row);

@@ -5,6 +5,7 @@
 //! - [`account`] finds and compares bank accounts, and [`iban`] recognises an IBAN.
 //! - [`names`] derives field names and record ids from free text.
 //! - [`sender_names`] and [`look_alike`] compare the names of companies.
+//! - [`subfields`] splits a bank's label at keywords such as `/NAME/`.
 //! - [`vocabulary`] knows the words for columns, months, currencies and units in many languages.
 //! - [`lang`] names the supported languages, and [`untrusted`] sanitises a stranger's text.
 
@@ -16,6 +17,7 @@ pub mod lang;
 pub mod look_alike;
 pub mod names;
 pub mod sender_names;
+pub mod subfields;
 pub mod time_text;
 pub mod untrusted;
 pub mod vocabulary;

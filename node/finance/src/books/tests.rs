@@ -530,3 +530,33 @@ fn a_direct_debit_that_starts_or_stops_is_a_change_and_the_first_statement_is_no
     assert_eq!(changes(&lines), ["Zorval None", "Quinel Some(2026-11-05)"]);
     assert!(changes(&debits("ONDELLE", 11..=12)).is_empty());
 }
+
+/// The payees of the payments with these labels, in their order.
+fn payees(labels: &[&str]) -> Vec<String> {
+    let lines = Vec::from_iter(labels.iter().map(|label| format!("11-05;-20;{label}")));
+    let name = |paid: &Payment| paid.payee.as_ref().unwrap().name.clone();
+    books(&lines.join("\n")).payments.iter().map(name).collect()
+}
+
+#[test]
+fn a_label_with_subfields_is_read_as_in_mt940() {
+    let debit = "/TRTP/SEPA Incasso/CSID/NL00ZZZ000000010000/NAME/ZORVAL NOORD/MARF/88/REMI/Maart";
+    let labels = [
+        debit,
+        "/CNTP/NL00TEST0000000002/TESTNL2A/Quinel Zuid/Gouda//REMI/USTD//Nota 12/",
+        "/ORDP//NAME/C ROUSSEL/BENM//NAME/BELVOIR OOST/REMI/Nota 7",
+        ";counterparty=/TRTP/iDEAL/NAME/ONDELLE WEST/REMI/Nota 9",
+    ];
+    assert_eq!(
+        payees(&labels),
+        [
+            "Zorval Noord",
+            "Quinel Zuid",
+            "Belvoir Oost",
+            "Ondelle West"
+        ]
+    );
+
+    let books = books(&format!("11-05;-20;{debit}"));
+    assert_eq!(books.payments[0].means, Some(allod_api::Means::DirectDebit));
+}

@@ -2,16 +2,11 @@
 //!
 //! SWIFT defines it as free text, but the banks of several countries have given it a structure.
 
+use allod_text::{subfields, vocabulary::Direction};
+
 use crate::import::csv::entries::Entry;
 
-/// The words that Dutch and other banks put between slashes: `/IBAN/NL00…/NAME/Molenaar/REMI/Nieuwe
-/// band`.
-const KEYWORDS: [&str; 27] = [
-    "ACCW", "ADDR", "BBAN", "BENM", "BIC", "CHGS", "CNTP", "CREF", "CSID", "EREF", "EXCH", "IBAN",
-    "ID", "IREF", "ISDT", "MARF", "NAME", "OCMT", "ORDP", "PREF", "PURP", "REMI", "RTRN", "TRTP",
-    "ULTB", "ULTC", "ULTD",
-];
-/// The same in the older Dutch form, `IBAN: NL00… NAAM: Molenaar`.
+/// The older Dutch form of the keywords between slashes, as in `IBAN: NL00… NAAM: Molenaar`.
 const LABELS: [(&str, &str); 7] = [
     ("IBAN:", "/IBAN/"),
     ("BIC:", "/BIC/"),
@@ -59,9 +54,7 @@ pub(super) fn parse_details(lines: &[&str], is_out: bool, entry: &mut Entry) {
         ] => {
             parse_numbered_parts(&rest[1..], char::from(*mark), entry);
         }
-        _ if leading_keyword(rest).is_some() || rest.contains("/NAME/") => {
-            parse_keyword_parts(rest, is_out, entry)
-        }
+        _ if subfields::recognises(rest) => parse_keyword_parts(rest, is_out, entry),
         _ if words.contains("IBAN:") && words.contains("NAAM:") => {
             let text = LABELS
                 .iter()
@@ -116,85 +109,14 @@ fn parse_numbered_parts(parts: &str, mark: char, entry: &mut Entry) {
         .add_text("creditor_id", after_keyword("CRED+").unwrap_or_default());
 }
 
-/// The known word with which a text begins, as in `/NAME/…`.
-fn leading_keyword(text: &str) -> Option<&'static str> {
-    let text = text.strip_prefix('/')?;
-    KEYWORDS.into_iter().find(|word| {
-        text.strip_prefix(word)
-            .is_some_and(|rest| rest.starts_with('/'))
-    })
-}
-
-/// Splits a text into pairs of a known keyword and its value, which may contain slashes. The first
-/// pair has an empty keyword, and holds any leading text.
-fn split_at_keywords(text: &str) -> Vec<(&'static str, &str)> {
-    let mut parts = Vec::new();
-    let mut keyword = "";
-    let mut start = 0;
-    for (offset, _) in text.match_indices('/') {
-        if let Some(next) = leading_keyword(&text[offset..])
-            && offset >= start
-        {
-            parts.push((keyword, &text[start..offset]));
-            keyword = next;
-            start = offset + next.len() + 2;
-        }
-    }
-
-    parts.push((keyword, &text[start..]));
-    parts
-}
-
 /// Adds the parts of a text such as `/NAME/Molenaar/REMI/Nieuwe band` to a payment.
 fn parse_keyword_parts(text: &str, is_out: bool, entry: &mut Entry) {
-    let mut party = "";
-    // `ORDP` introduces the payer, `BENM` the payee, and `ULT…` an ultimate party. The details of
-    // the account holder's own side and of ultimate parties are not the counterparty's.
-    let mut own_side = if is_out { "ORDP" } else { "BENM" };
-    // A returned payment names only the party of the original.
-    if !(text.contains("/ORDP/") && text.contains("/BENM/")) {
-        own_side = "ULT";
-    }
-
-    for (word, value) in split_at_keywords(text) {
-        if matches!(word, "BENM" | "ORDP" | "ULTB" | "ULTC" | "ULTD") {
-            party = word;
-        }
-
-        let is_other_side = !party.starts_with("ULT") && party != own_side;
-        let plain = value.trim().trim_matches('/');
-        match word {
-            "CNTP" => {
-                let fields = [
-                    "counterparty_account",
-                    "counterparty_bank",
-                    "counterparty",
-                    "counterparty_city",
-                ];
-
-                // The name may hold a slash, so the city is taken from the end.
-                let mut parts: Vec<&str> = value.splitn(3, '/').collect();
-                let last = parts.pop().unwrap_or_default();
-                let last = last.strip_suffix('/').unwrap_or(last);
-                parts.extend(last.rsplit_once('/').map_or([last, ""], <[&str; 2]>::from));
-                for (field, part) in fields.into_iter().zip(parts) {
-                    entry.add_text(field, part);
-                }
-                continue;
-            }
-            "NAME" if is_other_side => entry.add_text("counterparty", plain),
-            "IBAN" | "BBAN" if is_other_side => entry.add_text("counterparty_account", plain),
-            "BIC" if is_other_side => entry.add_text("counterparty_bank", plain),
-            "REMI" => {
-                let forms = ["USTD//", "STRD/CUR/", "STRD/ISO/"];
-                let stripped = forms.iter().find_map(|form| plain.strip_prefix(form));
-                entry.add_text("description", stripped.unwrap_or(plain))
-            }
-            "TRTP" | "" => entry.add_text("booking_text", plain),
-            "MARF" => entry.add_text("mandate", plain),
-            "CSID" => entry.add_text("creditor_id", plain),
-            "EREF" => entry.add_text("end_to_end_id", plain),
-            other => entry.add_text(&format!("details.{}", other.to_lowercase()), plain),
-        };
+    let direction = if is_out {
+        Direction::Out
+    } else {
+        Direction::In
+    };
+    for (field, part) in subfields::parse(text, direction) {
+        entry.add_text(&field, part);
     }
 }
