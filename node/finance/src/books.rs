@@ -22,7 +22,7 @@ use crate::{
     movement::{Movement, Movements, Role},
     offer::HourRange,
     owner::Owner,
-    payee::{self, means::MeansByPayee},
+    payee::{self, boilerplate::Boilerplates, means::MeansByPayee},
     payment::Payment,
     readings::{self, MeterReading, Usage},
     refunds,
@@ -334,16 +334,28 @@ fn read_movements(
         asked_companies.insert(row.text("who").to_owned());
     });
 
-    let mut movements = Movements::default();
-    visit_records("transaction", &mut |row| {
-        // A company lists payments in a gift, or in its answer to a rights request.
-        let company = if row.is_given() {
-            Some(row.source.strip_prefix(SOURCE_PREFIX).unwrap_or_default())
-        } else {
-            row::import_folder(&row.source).filter(|company| asked_companies.contains(*company))
-        };
-        movements.add(row, company, owner, zone);
-    });
+    let mut read = |boilerplates: Boilerplates| {
+        let mut movements = Movements::new(boilerplates);
+        visit_records("transaction", &mut |row| {
+            // A company lists payments in a gift, or in its answer to a rights request.
+            let company = if row.is_given() {
+                Some(row.source.strip_prefix(SOURCE_PREFIX).unwrap_or_default())
+            } else {
+                row::import_folder(&row.source).filter(|company| asked_companies.contains(*company))
+            };
+            movements.add(row, company, owner, zone);
+        });
+        movements
+    };
+
+    // Only all labels together show which words are the bank's. Few statements need the second pass.
+    let mut movements = read(Boilerplates::default());
+    let boilerplates = movements.take_boilerplates();
+    if !boilerplates.is_empty() {
+        drop(movements);
+        movements = read(boilerplates);
+    }
+
     movements.finish(owner);
     movements
 }

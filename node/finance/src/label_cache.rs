@@ -9,7 +9,10 @@ use super::{
     label::{self, Label},
     owner::Owner,
 };
-use crate::payee::{Guess, Payee, PaymentTexts};
+use crate::payee::{
+    Guess, Payee, PaymentTexts,
+    boilerplate::{Boilerplates, Suspects},
+};
 
 /// The most labels that are remembered, and the most bytes of each. Others are read again each
 /// time.
@@ -36,9 +39,20 @@ pub(super) struct LabelCache {
     payees: HashMap<String, Arc<Payee>>,
     /// A buffer that is reused for each label's pattern.
     pattern: Vec<u8>,
+    /// What an earlier pass over the same labels has found. Without any, the suspects are collected.
+    boilerplates: Boilerplates,
+    suspects: Suspects,
 }
 
 impl LabelCache {
+    /// An empty cache that looks for the payees behind these words.
+    pub(super) fn new(boilerplates: Boilerplates) -> Self {
+        Self {
+            boilerplates,
+            ..Self::default()
+        }
+    }
+
     /// Parses the texts of a payment, or returns the cached result for their pattern.
     pub(super) fn parse(&mut self, texts: &PaymentTexts<'_>, owner: &Owner) -> ParsedTexts {
         self.pattern.clear();
@@ -52,7 +66,7 @@ impl LabelCache {
             category,
             means,
             stated_means,
-        } = Guess::from_texts(texts);
+        } = self.guess(texts);
         let parsed = ParsedTexts {
             label: Label::parse(texts, stated_means, owner).into(),
             payee: payee.map(|payee| self.intern_payee(payee)),
@@ -69,6 +83,30 @@ impl LabelCache {
             self.parsed.insert(self.pattern[..].into(), parsed.clone());
         }
         parsed
+    }
+
+    /// The bank's words that were taken for a company in the labels so far.
+    pub(super) fn take_boilerplates(&mut self) -> Boilerplates {
+        std::mem::take(&mut self.suspects).find_boilerplates()
+    }
+
+    /// Guesses from a payment's texts, and again from the name behind a boilerplate if they have one.
+    fn guess(&mut self, texts: &PaymentTexts<'_>) -> Guess {
+        let guess = Guess::from_texts(texts);
+        if self.boilerplates.is_empty() {
+            self.suspects.add(texts, &guess);
+            return guess;
+        }
+
+        let Some(counterparty) = self.boilerplates.find_payee(texts, &guess) else {
+            return guess;
+        };
+        Guess::from_texts(&PaymentTexts {
+            counterparty,
+            types: texts.types.clone(),
+            evident_means: guess.stated_means,
+            ..*texts
+        })
     }
 
     /// Returns the one shared payee for this payee's key. If the new one is known to be a company

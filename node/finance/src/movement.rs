@@ -20,7 +20,7 @@ use super::{
     parse_amount, parse_day,
     row::{Row, compact_reference, file_of_source},
 };
-use crate::payee::{self, Payee, PaymentTexts};
+use crate::payee::{self, Payee, PaymentTexts, boilerplate::Boilerplates};
 
 /// The most currencies, since each gets its own sums and chart. The person's rows and companies'
 /// rows count separately.
@@ -247,6 +247,19 @@ fn guess_role(row: &Row, reading: &ParsedTexts, is_credit: bool, company: Option
 }
 
 impl Movements {
+    /// Starts without any rows, and looks for the payees behind `boilerplates`.
+    pub(super) fn new(boilerplates: Boilerplates) -> Self {
+        Self {
+            labels: LabelCache::new(boilerplates),
+            ..Self::default()
+        }
+    }
+
+    /// The bank's words that were taken for a company in the rows so far.
+    pub(super) fn take_boilerplates(&mut self) -> Boilerplates {
+        self.labels.take_boilerplates()
+    }
+
     /// Adds a `transaction` row as a movement, and adds the account of its statement to `owner`.
     /// `company` is set if a company listed it. Returns `None` if the row is left out, because it
     /// has no amount, no day, or a currency beyond [`CURRENCIES_MAX`].

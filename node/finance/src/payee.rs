@@ -3,6 +3,7 @@
 //! For example, `PRLV SEPA SALLE OURCQ ECH/010227 REF 88` gives the company Salle Ourcq.
 //! [`Guess::from_texts`] is the way in.
 
+pub(crate) mod boilerplate;
 pub mod brands;
 pub mod category;
 mod doubt;

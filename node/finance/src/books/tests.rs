@@ -544,19 +544,59 @@ fn a_label_with_subfields_is_read_as_in_mt940() {
     let labels = [
         debit,
         "/CNTP/NL00TEST0000000002/TESTNL2A/Quinel Zuid/Gouda//REMI/USTD//Nota 12/",
-        "/ORDP//NAME/C ROUSSEL/BENM//NAME/BELVOIR OOST/REMI/Nota 7",
+        "/ORDP//NAME/C ROUSSEL/BENM//NAME/KORVEL OOST/REMI/Nota 7",
         ";counterparty=/TRTP/iDEAL/NAME/ONDELLE WEST/REMI/Nota 9",
     ];
     assert_eq!(
         payees(&labels),
-        [
-            "Zorval Noord",
-            "Quinel Zuid",
-            "Belvoir Oost",
-            "Ondelle West"
-        ]
+        ["Zorval Noord", "Quinel Zuid", "Korvel Oost", "Ondelle West"]
     );
 
     let books = books(&format!("11-05;-20;{debit}"));
     assert_eq!(books.payments[0].means, Some(allod_api::Means::DirectDebit));
+}
+
+#[test]
+fn payees_behind_a_long_boilerplate_never_become_one_company() {
+    for form in [
+        "ADDEBITO SDD PER UTENZA A VOSTRO NOME Incasso 3301 disposto da {} mandato nr. 18",
+        "RECIBO DOMICILIADO SEGUN ORDEN PREVIA FIRMADA 3301 {}",
+        "DIRECT DEBIT DRAWING PERMITTED BY HOLDER TO {} 3301",
+    ] {
+        let labels = ["ZORVAL NORD", "QUINEL SUD"].map(|name| form.replace("{}", name));
+        assert_eq!(
+            payees(&[&labels[0], &labels[1], &labels[0]]),
+            ["Zorval Nord", "Quinel Sud", "Zorval Nord"],
+            "{form}"
+        );
+    }
+}
+
+#[test]
+fn one_payee_with_several_purposes_stays_one() {
+    for (form, purposes) in [
+        (
+            "ADDEBITO SDD ZORVAL NORD 3301 BOLLETTA {}",
+            ["LUCE", "ACQUA"],
+        ),
+        (
+            "ADDEBITO SDD ZORVAL NORD 3301 QUOTA FISSA {}",
+            ["GENNAIO", "FEBBRAIO"],
+        ),
+        (
+            "ADDEBITO SDD ZORVAL NORD 3301 quota fissa {}",
+            ["luce", "acqua"],
+        ),
+        (
+            "PRLV SEPA ZORVAL NORD ECH/010227 LIB/BOX CONFORT {}",
+            ["FIBRE", "ADSL"],
+        ),
+    ] {
+        let labels = purposes.map(|purpose| form.replace("{}", purpose));
+        assert_eq!(
+            payees(&[&labels[0], &labels[1]]),
+            ["Zorval Nord"; 2],
+            "{form}"
+        );
+    }
 }

@@ -27,6 +27,9 @@ const BANK_WORD_CLASSES: [Class; 7] = [
     Class::Cheque,
 ];
 
+/// The most words of an unknown phrase that leads to the name, with its `to` or `from`.
+const LINKED_WORDS_MAX: usize = 4;
+
 /// The bank's words in front of the name in a label, and what they show about the payment.
 #[derive(Default)]
 pub(super) struct LabelPrefix {
@@ -109,6 +112,9 @@ impl LabelPrefix {
         if processor.is_none() && self.is_unknown_code(words) {
             return 1;
         }
+        if let Some(length) = self.phrase_before_link(before, words) {
+            return length;
+        }
 
         // Some files have a space where the star was.
         let star = if word.key.len() == 2 && word.has_class(Class::StarProcessor) {
@@ -139,6 +145,25 @@ impl LabelPrefix {
 
         self.has_legal_form |= word.has_class(Class::FirstForm);
         usize::from(self.is_filler(last, word, next))
+    }
+
+    /// In `PAYMENT BY ORDER TO NAME`, the bank's words go on up to the `TO`. If `words` begin
+    /// with such a phrase, this returns its number of words. `before` is the label up to there.
+    fn phrase_before_link(&self, before: &[Word<'_>], words: &[Word<'_>]) -> Option<usize> {
+        let is_link = |word: &Word<'_>| matches!(word.key.as_str(), "to" | "from");
+        let is_shop =
+            self.is_known_card || self.means == Some(Means::Card) || self.processor.is_some();
+        if is_shop
+            || before.is_empty()
+            || before.iter().any(is_link)
+            || !words[0].has_class(Class::Generic)
+        {
+            return None;
+        }
+
+        let length = 1 + words.iter().take(LINKED_WORDS_MAX).position(is_link)?;
+        let is_name = !words.get(length)?.is_bank_word();
+        (is_name && !self.is_brand(&words[0])).then_some(length)
     }
 
     /// Whether `word`, between `last` and `next`, is still in front of the payee's name. That holds

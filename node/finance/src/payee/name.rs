@@ -18,7 +18,7 @@ use super::{
 };
 
 /// The most words in a name, and the most bytes in a word.
-const WORDS_MAX: usize = 5;
+pub(super) const WORDS_MAX: usize = 5;
 const WORD_MAX_BYTES: usize = 40;
 /// The shop behind a wallet or an acquirer follows one of these.
 const SHOP_TAGS: [&str; 7] = [

@@ -201,6 +201,16 @@ fn a_banks_own_words_are_no_company() {
 }
 
 #[test]
+fn a_banks_phrase_goes_on_up_to_the_word_that_leads_to_the_name() {
+    check(
+        "PAYMENT BY AUTHORITY TO ZORVAL MOBILE 4410 => Zorval Mobile
+        PAYMENT BY INSTRUCTION TO ZORVAL LANTERN 4410 => Zorval Lantern
+        DIRECT DEBIT BY ARRANGEMENT TO OAKNET => Oaknet
+        CARD PAYMENT FOOD TO ROAM => Food To Roam",
+    );
+}
+
+#[test]
 fn a_name_that_is_not_cut_cleanly_is_shown_but_is_no_company() {
     check(
         "POS QRT 0312 000417 OAK BOOKS => ?QRT
