@@ -491,10 +491,25 @@ fn sample(name: &str) -> Vec<u8> {
     fs::read(folder.join(name)).unwrap_or_else(|missing| panic!("{name}: {missing}"))
 }
 
+/// Reads a sample. Only the one that has its payees in a second description may ask about them.
+fn read_sample(name: &str, word: &str) -> Imported {
+    let bytes = sample(name);
+    if name != "swiss-apostrophes.csv" {
+        return read(&bytes, word);
+    }
+
+    let ImportError::Unsure(asked) = refused(str::from_utf8(&bytes).unwrap()) else {
+        panic!("{name} asks nothing")
+    };
+    assert_eq!(asked.unsure, [Topic::Counterparty]);
+    assert_eq!(asked.rows[0].payee, "RÉGIE DU LAC");
+    crate::read_as_written(&bytes, Hints::new("x.csv", None, Some(&kind(word)))).unwrap()
+}
+
 #[test]
 fn tables_of_many_banks_come_in_whole() {
     for (name, word, records) in SAMPLES {
-        let imported = read(&sample(name), word);
+        let imported = read_sample(name, word);
         assert_eq!(
             imported.records.len(),
             records,
@@ -573,7 +588,7 @@ fn tables_of_many_banks_come_in_whole() {
         ),
     ] {
         assert_eq!(
-            column(&read(&sample(name), "transaction"), fields)[row],
+            column(&read_sample(name, "transaction"), fields)[row],
             expected,
             "{name}"
         );
@@ -634,4 +649,58 @@ fn a_line_without_a_day_may_end_in_more_empty_cells_than_there_are_columns() {
         "Date,Description,Amount\n2026-01-02,Bread,-2.10\nsee overleaf,,,,,\n2026-01-03,Milk,-1.10\n",
     );
     assert_eq!((imported.records.len(), imported.skipped.len()), (2, 1));
+}
+
+#[test]
+fn blanks_after_a_separator_and_a_spreadsheets_guards_are_no_part_of_a_value() {
+    for (row, expected) in [
+        (
+            "Ida Lund, ida@example.org, 8000, Aarhus ",
+            "Ida Lund|8000|Aarhus",
+        ),
+        (
+            "Ida Lund,ida@example.org,'01100,'s-Gravenzande",
+            "Ida Lund|01100|'s-Gravenzande",
+        ),
+        (
+            "Ida Lund,ida@example.org,=\"01100\",'=Home",
+            "Ida Lund|01100|=Home",
+        ),
+        (
+            "Ida Lund,ida@example.org,'1012 AB','70s Town",
+            "Ida Lund|1012 AB|'70s Town",
+        ),
+        (
+            "Ida Lund, ida@example.org, \"8000\", \"Aarhus, C\"",
+            "Ida Lund|8000|Aarhus, C",
+        ),
+    ] {
+        let imported = read(
+            format!("Name, Email, Postcode, City\n{row}\n").as_bytes(),
+            "contact",
+        );
+        let record = &imported.records[0];
+        let values = ["name", "postcode", "city"].map(|field| value(record, field));
+        assert_eq!(values.join("|"), expected);
+        assert_eq!(value(record, "email"), "ida@example.org");
+    }
+
+    let guarded = payments(
+        "Konto:;=\"AT00 1234\"\nWährung:;=\"EUR\"\n\nDatum;Text;Betrag\n21.03.2026; \"Tee\"; \"-1,99\"\n",
+    );
+    assert_eq!(
+        column(&guarded, "account currency description amount"),
+        ["AT00 1234 EUR Tee -1.99"]
+    );
+}
+
+#[test]
+fn a_guarded_identifier_identifies_its_row_as_it_is_written() {
+    let imported = read(
+        b"ID,Name,Email\n'0042,Ida Lund,ida@example.org\n",
+        "contact",
+    );
+    let record = &imported.records[0];
+    assert_eq!(value(record, "source_id"), "0042");
+    assert_eq!(record.identity.source_id.as_deref(), Some("id:::'0042"));
 }
