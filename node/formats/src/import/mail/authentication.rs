@@ -4,9 +4,10 @@
 //! one is the sender's. So in a connected mail account a result is trusted only if it bears the
 //! provider's name, and is placed where no sender can write: above the `Received` of the hop by
 //! which the mail came in from outside. A few providers write theirs below that hop, but on every
-//! mail, so that the topmost is theirs. Anybody can have written all of a file, so no
+//! mail, so that the first ones are theirs. Anybody can have written all of a file, so no
 //! result in one is trusted. A malformed header confirms nothing, and neither do those beside it. Nor does
-//! a result that the sender may have slipped into the provider's header.
+//! a result that the sender may have slipped into the provider's header. A failure counts in any
+//! header, unless one above it reports a pass.
 //!
 //! Checking DKIM here would need each mail's body, and keys that may have changed since it was
 //! sent.
@@ -33,15 +34,21 @@ enum ResultPosition {
     AboveEntry,
     /// It adds one to every mail, perhaps below the `Received` of its own server.
     Topmost,
+    /// It writes a header for each check, perhaps just below the hop from outside, where the
+    /// sender's own headers follow directly. It reports these checks on every mail, so all headers
+    /// down to the first result of each are its own.
+    BelowEntry(&'static [&'static str]),
 }
 
-/// The domain of an IMAP server, the domain by which that provider names its results, and their
-/// position.
-const KNOWN_PROVIDERS: [(&str, &str, ResultPosition); 12] = [
-    ("gmail.com", "google.com", ResultPosition::Topmost),
-    ("googlemail.com", "google.com", ResultPosition::Topmost),
-    ("yahoo.com", "yahoo.com", ResultPosition::Topmost),
-    ("aol.com", "yahoo.com", ResultPosition::Topmost),
+/// The domains of a provider's servers and addresses, the domain by which it names its results, and
+/// their position.
+const KNOWN_PROVIDERS: [(&str, &str, ResultPosition); 11] = [
+    (
+        "gmail.com googlemail.com",
+        "google.com",
+        ResultPosition::Topmost,
+    ),
+    ("yahoo.com aol.com", "yahoo.com", ResultPosition::Topmost),
     (
         "fastmail.com",
         "messagingengine.com",
@@ -49,10 +56,27 @@ const KNOWN_PROVIDERS: [(&str, &str, ResultPosition); 12] = [
     ),
     ("zoho.com", "zohomail.com", ResultPosition::Topmost),
     ("zoho.eu", "zohomail.eu", ResultPosition::Topmost),
-    ("me.com", "icloud.com", ResultPosition::AboveEntry),
+    (
+        "me.com icloud.com mac.com",
+        "icloud.com",
+        ResultPosition::BelowEntry(&["dmarc", "spf"]),
+    ),
+    (
+        "posteo.de posteo.net",
+        "posteo.de",
+        ResultPosition::BelowEntry(&["dmarc"]),
+    ),
+    (
+        "proton.me protonmail.com protonmail.ch pm.me",
+        "protonmail.ch",
+        ResultPosition::BelowEntry(&["dmarc"]),
+    ),
     ("gmx.com", "gmx.net", ResultPosition::AboveEntry),
-    ("ionos.de", "kundenserver.de", ResultPosition::AboveEntry),
-    ("ionos.fr", "kundenserver.de", ResultPosition::AboveEntry),
+    (
+        "ionos.de ionos.fr",
+        "kundenserver.de",
+        ResultPosition::AboveEntry,
+    ),
     (
         "infomaniak.com",
         "infomaniak.ch",
@@ -77,9 +101,19 @@ impl Provider {
             let host = host.to_ascii_lowercase();
             registered_domain(&host).unwrap_or(&host).to_owned()
         };
+        let address = domain(address.rsplit('@').next().unwrap_or_default());
+
+        // A server on this computer, such as Proton Bridge, passes on the mail of the address's provider.
+        let is_bridge =
+            host == "localhost" || host.parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback());
+        let server = if is_bridge {
+            address.clone()
+        } else {
+            domain(host)
+        };
         Self {
-            address: domain(address.rsplit('@').next().unwrap_or_default()),
-            server: Some(domain(host)),
+            address,
+            server: Some(server),
         }
     }
 
@@ -109,16 +143,20 @@ impl Provider {
     fn result_position(&self, host: &str) -> Option<ResultPosition> {
         let domain = registered_domain(host)?;
         let own_server = self.server.as_deref()?;
+        let is_among = |domains: &str, wanted: &str| domains.split(' ').any(|one| one == wanted);
         let known = KNOWN_PROVIDERS
             .iter()
-            .find(|(server, named, _)| *server == own_server && *named == domain);
-        match known {
-            Some((.., position)) => Some(*position),
-            None if domain == self.address || domain == own_server => {
-                Some(ResultPosition::AboveEntry)
-            }
-            None => None,
+            .find(|(domains, ..)| is_among(domains, own_server));
+        if let Some((_, named, position)) = known
+            && *named == domain
+        {
+            return Some(*position);
         }
+
+        let is_own = domain == self.address
+            || domain == own_server
+            || known.is_some_and(|(domains, ..)| is_among(domains, domain));
+        is_own.then_some(ResultPosition::AboveEntry)
     }
 
     /// Whether a `Received` header, in lower case, describes a hop from outside the provider: it
@@ -159,43 +197,68 @@ impl Provider {
         fields: &HeaderFields<'_>,
         headers: &[PlacedHeader],
     ) -> Vec<MethodResult> {
-        let top = headers.first().map_or(0, |header| header.index);
-        let entry = fields
-            .raw_values("received")
-            .find(|(_, hop)| self.is_external_hop(&hop.to_ascii_lowercase()));
-        // The next hop may be the one from outside, even if it shows an inner address.
-        let next_hop = fields
-            .raw_values("received")
-            .map(|(index, _)| index)
-            .find(|index| *index > top);
-
-        let is_out_of_senders_reach = |index: usize, usual: ResultPosition| match entry {
-            Some(_) if next_hop.is_some_and(|hop| hop < index) => false,
-            Some((entry, _)) => index < entry || (index == top && usual == ResultPosition::Topmost),
-            None => index == top,
+        let Some(top) = headers.first() else {
+            return Vec::new();
+        };
+        let position_of = |header: &ResultsHeader| self.result_position(header.server.as_deref()?);
+        let Some(usual) = top.parsed.as_ref().and_then(position_of) else {
+            return Vec::new();
         };
 
-        let mut own = Vec::new();
-        for PlacedHeader { index, parsed } in headers {
-            let Some(header) = parsed else {
-                // It may be the provider's, and have said that a check failed.
-                if is_out_of_senders_reach(*index, ResultPosition::AboveEntry) {
-                    return Vec::new();
-                }
-                break;
-            };
+        // The next hop may be the one from outside, even if it shows an inner address.
+        let block =
+            &headers[..headers.partition_point(|header| header.hops_above == top.hops_above)];
+        let named: Vec<&ResultsHeader> = block
+            .iter()
+            .map_while(|header| header.parsed.as_ref())
+            .take_while(|header| position_of(header).is_some())
+            .collect();
+        let ends_malformed = block
+            .get(named.len())
+            .is_some_and(|next| next.parsed.is_none());
 
-            let usual = header
-                .server
-                .as_deref()
-                .and_then(|name| self.result_position(name));
-            if !usual.is_some_and(|usual| is_out_of_senders_reach(*index, usual)) {
-                break;
+        let entry = fields
+            .raw_values("received")
+            .position(|(_, hop)| self.is_external_hop(&hop.to_ascii_lowercase()));
+        let own_count = match (entry, usual) {
+            // The malformed header may be the provider's, and have said that a check failed.
+            (Some(entry), _) if top.hops_above <= entry && ends_malformed => 0,
+            (Some(entry), _) if top.hops_above <= entry => named.len(),
+            (Some(entry), ResultPosition::BelowEntry(checks)) if top.hops_above == entry + 1 => {
+                count_down_to(&named, checks)
             }
-            own.extend_from_slice(&header.results);
-        }
-        own
+            (None, _) | (_, ResultPosition::Topmost) => 1,
+            _ => 0,
+        };
+
+        // A result of DMARC that is no pass can only harm the sender, so it counts whoever wrote it.
+        let (own, others) = named.split_at(own_count);
+        let objections = others
+            .iter()
+            .flat_map(|header| &header.results)
+            .filter(|found| found.method == "dmarc" && found.result != "pass");
+        own.iter()
+            .flat_map(|header| &header.results)
+            .chain(objections)
+            .cloned()
+            .collect()
     }
+}
+
+/// How many headers there are from the top down to the first result of each of these checks. It is 0
+/// without a result of DMARC, since the headers are then not laid out as the provider's are.
+fn count_down_to(headers: &[&ResultsHeader], checks: &[&str]) -> usize {
+    let first_with = |check: &str| {
+        headers
+            .iter()
+            .position(|header| header.results.iter().any(|found| found.method == check))
+    };
+    if first_with("dmarc").is_none() {
+        return 0;
+    }
+
+    let last = checks.iter().copied().filter_map(first_with).max();
+    last.map_or(0, |last| last + 1)
 }
 
 fn is_public(address: IpAddr) -> bool {
@@ -211,21 +274,33 @@ fn is_public(address: IpAddr) -> bool {
 
 /// One `Authentication-Results` header of a mail.
 struct PlacedHeader {
-    /// Its index among the header fields.
-    index: usize,
+    /// How many `Received` headers stand above it.
+    hops_above: usize,
     /// `None` if it is malformed.
     parsed: Option<ResultsHeader>,
+    /// Whether it is malformed and mentions a failure, which a sender must not be able to hide by
+    /// breaking the header.
+    has_garbled_failure: bool,
+}
+
+impl PlacedHeader {
+    /// Whether both claim to be from one server, which may write a header for each check.
+    fn is_of_same_server(&self, other: &Self) -> bool {
+        self.hops_above == other.hops_above && self.server_domain() == other.server_domain()
+    }
+
+    fn server_domain(&self) -> Option<&str> {
+        let server = self.parsed.as_ref()?.server.as_deref()?;
+        Some(registered_domain(server).unwrap_or(server))
+    }
 }
 
 /// What the `Authentication-Results` headers of one mail say.
 pub(super) struct AuthenticationResults {
     /// The results that the person's provider wrote.
     trusted: Vec<MethodResult>,
-    /// Those of the topmost header, whoever wrote it. A failure is believed from anybody.
-    topmost: Vec<MethodResult>,
-    /// Whether the topmost header is malformed and mentions a failure, which a sender must not be
-    /// able to hide by breaking the header.
-    has_garbled_failure: bool,
+    /// All headers from the top, whoever wrote them. A failure is believed from anybody.
+    headers: Vec<PlacedHeader>,
 }
 
 impl AuthenticationResults {
@@ -239,23 +314,19 @@ impl AuthenticationResults {
         let (_, host) = author.rsplit_once('@').unwrap_or_default();
         let domain = registered_domain(host).unwrap_or_default();
 
+        let hops = Vec::from_iter(fields.raw_values("received").map(|(index, _)| index));
         let mut headers = Vec::new();
-        let mut has_garbled_failure = false;
         for (index, value) in fields.raw_values("authentication-results") {
             let mut parsed = ResultsHeader::parse(&value);
             if let Some(header) = &mut parsed {
                 echoes::doubt_passes_within_envelope(header, &value, domain);
             }
-            if headers.is_empty() && parsed.is_none() {
-                has_garbled_failure = mentions_failure(&value);
-            }
-            headers.push(PlacedHeader { index, parsed });
+            headers.push(PlacedHeader {
+                hops_above: hops.partition_point(|hop| *hop < index),
+                has_garbled_failure: parsed.is_none() && mentions_failure(&value),
+                parsed,
+            });
         }
-
-        let topmost = headers.first().and_then(|header| header.parsed.as_ref());
-        let topmost = topmost
-            .map(|header| header.results.clone())
-            .unwrap_or_default();
 
         // With two authors, the provider may have checked the other one.
         let has_one_author = fields.unique_value("from").is_some();
@@ -265,24 +336,34 @@ impl AuthenticationResults {
             } else {
                 Vec::new()
             };
-        Self {
-            trusted,
-            topmost,
-            has_garbled_failure,
-        }
+        Self { trusted, headers }
     }
 
     /// Checks that the mail comes from `domain`. Returns `Some(true)` if the provider reports that
     /// DMARC or an aligned DKIM signature passed, `None` if a check failed instead, and
     /// `Some(false)` if there is no evidence either way.
     pub(super) fn confirm(&self, domain: &str) -> Option<bool> {
-        if self.has_garbled_failure {
-            return None;
+        if evaluate(&self.trusted, domain)? {
+            return Some(true);
         }
-        match evaluate(&self.trusted, domain)? {
-            true => Some(true),
-            false => evaluate(&self.topmost, domain).map(|_| false),
+
+        // The last server that has a verdict decides. A check may fail on the way, before the sender's
+        // own gateway signs the mail.
+        for of_server in self.headers.chunk_by(PlacedHeader::is_of_same_server) {
+            if of_server.iter().any(|header| header.has_garbled_failure) {
+                return None;
+            }
+
+            let results: Vec<MethodResult> = of_server
+                .iter()
+                .filter_map(|header| header.parsed.as_ref())
+                .flat_map(|header| header.results.clone())
+                .collect();
+            if evaluate(&results, domain)? {
+                break;
+            }
         }
+        Some(false)
     }
 
     /// The HTTPS link for one-click unsubscribing (RFC 8058). It is returned only if a DKIM

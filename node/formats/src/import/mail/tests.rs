@@ -406,6 +406,148 @@ fn in_a_mail_account_a_result_counts_only_under_the_providers_name_and_where_no_
     assert_eq!((failed.has_failed, failed.company), (true, None));
 }
 
+/// One header for each of these results, under this server's name.
+fn results_of(server: &str, results: &[&str]) -> String {
+    let header = |result: &&str| format!("Authentication-Results: {server}; {result}\n");
+    results.iter().map(header).collect::<Vec<_>>().concat()
+}
+
+/// Whether these headers confirm `shop.example`, or `None` if they make its mail a forgery.
+fn verdict_at(provider: &Provider, top: &str) -> Option<bool> {
+    let mail = format!("{top}From: info@shop.example\n\n");
+    let head = HeaderSummary::parse(mail.as_bytes(), provider);
+    assert!(head.is_well_formed(), "{head:?}");
+    (!head.has_failed).then_some(!head.confirmed.is_empty())
+}
+
+const DMARC_PASS: &str = "dmarc=pass header.from=shop.example";
+const DMARC_NONE: &str = "dmarc=none header.from=shop.example";
+const DMARC_FAIL: &str = "dmarc=fail header.from=shop.example";
+const DKIM_PASS: &str = "dkim=pass header.d=shop.example";
+const SPF_PASS: &str = "spf=pass smtp.mailfrom=a@mailer.example";
+const SENDERS_HOP: &str = "Received: by out.shop.example\n";
+
+#[test]
+fn below_the_entry_a_providers_first_dmarc_result_counts_and_nothing_that_a_sender_adds() {
+    for (address, host, name) in [
+        ("ana@icloud.com", "imap.mail.me.com", "dmarc.icloud.com"),
+        ("ana@family.example", "imap.mail.me.com", "dmarc.icloud.com"),
+        ("ana@mac.com", "localhost", "dmarc.icloud.com"),
+        ("ana@posteo.org", "posteo.de", "mx04.posteo.de"),
+        ("ana@proton.me", "127.0.0.1", "mail.protonmail.ch"),
+        ("ana@pm.me", "localhost", "mailin1.protonmail.ch"),
+    ] {
+        let provider = Provider::new(address, host);
+        let cases: [(&[&str], Option<bool>); 10] = [
+            (&[DMARC_PASS], Some(true)),
+            (
+                &["arc=none", "dkim=fail", DMARC_PASS, "spf=fail"],
+                Some(true),
+            ),
+            (&[DKIM_PASS, DMARC_NONE], Some(true)),
+            (&[DMARC_NONE, DMARC_PASS], Some(false)),
+            (&[DMARC_NONE, SPF_PASS, DKIM_PASS, DMARC_PASS], Some(false)),
+            (&[SPF_PASS, DKIM_PASS], Some(false)),
+            (&["arc=none", "dmarc=none (", DMARC_PASS], Some(false)),
+            (&["arc=none", DMARC_FAIL, DMARC_PASS, DKIM_PASS], None),
+            (&["arc=none", "dmarc=fail (", DMARC_PASS], None),
+            (&[DMARC_PASS, SPF_PASS, DMARC_FAIL], None),
+        ];
+        for (results, expected) in cases {
+            let top = format!("{INNER}{ENTRY}{}", results_of(name, results));
+            assert_eq!(verdict_at(&provider, &top), expected, "{address} {top}");
+        }
+
+        let pass = results_of(name, &[DMARC_PASS]);
+        let spf = results_of(name, &[SPF_PASS]);
+        let foreign = results_of("mx.evil.example", &[SPF_PASS]);
+        for (top, is_confirmed) in [
+            (format!("{INNER}{spf}{pass}{ENTRY}"), true),
+            (format!("{ENTRY}{SENDERS_HOP}{pass}"), false),
+            (format!("{ENTRY}{ENTRY}{pass}"), false),
+            (format!("{ENTRY}{spf}{SENDERS_HOP}{pass}"), false),
+            (format!("{spf}{ENTRY}{pass}"), false),
+            (format!("{ENTRY}{foreign}{pass}"), false),
+        ] {
+            assert_eq!(
+                verdict_at(&provider, &top),
+                Some(is_confirmed),
+                "{address} {top}"
+            );
+        }
+
+        for elsewhere in [
+            Provider::new("ana@post.example", "127.0.0.1"),
+            Provider::new(address, "imap.post.example"),
+            Provider::of_saved_mail(address),
+        ] {
+            assert_eq!(
+                verdict_at(&elsewhere, &format!("{ENTRY}{pass}")),
+                Some(false),
+                "{elsewhere:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_signature_after_dmarc_counts_only_at_icloud_whose_last_check_is_spf() {
+    let icloud = Provider::new("ana@icloud.com", "imap.mail.me.com");
+    let signed = [
+        "Received: from in7.me.com by gateway-3 with SMTP\n",
+        ENTRY,
+        &results_of(
+            "bimi.icloud.com",
+            &["bimi=skipped reason=\"insufficient dmarc\""],
+        ),
+        "X-ARC-Info: arc=none\n",
+        &results_of("dmarc.icloud.com", &[DMARC_NONE]),
+        &results_of("dkim-verifier.icloud.com", &[DKIM_PASS]),
+    ]
+    .concat();
+    let spf = results_of("spf.icloud.com", &[SPF_PASS]);
+    assert_eq!(verdict_at(&icloud, &format!("{signed}{spf}")), Some(true));
+    assert_eq!(verdict_at(&icloud, &signed), Some(false));
+
+    for (address, host, name) in [
+        ("ana@posteo.de", "posteo.de", "posteo.de"),
+        ("ana@proton.me", "127.0.0.1", "mail.protonmail.ch"),
+    ] {
+        let results = results_of(name, &[DMARC_NONE, DKIM_PASS, SPF_PASS]);
+        let verdict = verdict_at(&Provider::new(address, host), &format!("{ENTRY}{results}"));
+        assert_eq!(verdict, Some(false), "{address}");
+    }
+}
+
+#[test]
+fn a_failure_counts_in_any_header_unless_a_later_server_reports_a_pass() {
+    let other = |results: &[&str]| results_of("mx.other.example", results);
+    let relay = |results: &[&str]| results_of("relay.example", results);
+    for provider in [
+        Provider::new("ana@post.example", "imap.post.example"),
+        Provider::of_saved_mail("ana@post.example"),
+    ] {
+        for (upper, lower, expected) in [
+            (other(&["bimi=none", DMARC_FAIL]), String::new(), None),
+            (other(&["bimi=none", "spf=fail"]), String::new(), None),
+            (other(&["bimi=none"]), relay(&[DMARC_FAIL]), None),
+            (other(&["bimi=none"]), relay(&["dmarc=fail ("]), None),
+            (other(&["spf=fail"]), relay(&[DKIM_PASS]), None),
+            (other(&["spf=fail", DKIM_PASS]), String::new(), Some(false)),
+            (other(&[DMARC_PASS]), relay(&[DMARC_FAIL]), Some(false)),
+        ] {
+            let top = format!("{ENTRY}{upper}{lower}");
+            assert_eq!(verdict_at(&provider, &top), expected, "{top}");
+        }
+    }
+
+    let signed_on_its_way = format!(
+        "{OWN}{ENTRY}{}From: info@shop.example\n",
+        relay(&[DMARC_FAIL])
+    );
+    assert_eq!(head(&signed_on_its_way).confirmed, "shop.example");
+}
+
 #[test]
 fn in_a_mail_account_a_doubtful_sender_is_a_private_person() {
     for (from, subject, is_company) in [
