@@ -359,7 +359,10 @@ allod_protocol::refusals! {
     MailServersUnknown { mail_account: Text } = "node-mail-servers-unknown", NotFound;
     MailNoSmtp { mail_account: Text } = "node-mail-no-smtp", Usage;
     MailNoPassword { mail_account: Text } = "node-mail-no-password", Conflict;
-    MailLoginRefused { mail_account: Text, host: Text } = "node-mail-login-refused", LoginRefused;
+    MailLoginRefused { mail_account: Text, host: Text, said: Text } = "node-mail-login-refused", LoginRefused;
+    /// The server refused a login, and its answer has no code that says why.
+    MailLoginFailed { mail_account: Text, host: Text, said: Text } = "node-mail-login-failed", Rejected;
+    MailBusy { host: Text, said: Text } = "node-mail-busy", Unreachable;
     MailNeedsOauth { mail_account: Text } = "node-mail-needs-oauth", NeedsOauth;
     MailUntrusted { mail_account: Text, host: Text } = "node-mail-untrusted", Untrusted;
     /// The server offers no TLS at this port.

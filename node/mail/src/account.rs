@@ -2,8 +2,9 @@
 
 use std::{fmt, net::Ipv6Addr};
 
+use data_encoding::BASE64;
 use serde::{Deserialize, Serialize};
-use zeroize::ZeroizeOnDrop;
+use zeroize::{ZeroizeOnDrop, Zeroizing};
 
 /// The longest address that SMTP carries.
 const ADDRESS_MAX_BYTES: usize = 254;
@@ -48,6 +49,12 @@ impl Password {
     #[must_use]
     pub fn expose(&self) -> &str {
         &self.0
+    }
+
+    /// What a login by `PLAIN` sends (RFC 4616).
+    pub(crate) fn to_sasl_plain(&self, user: &str) -> Zeroizing<String> {
+        let plain = Zeroizing::new(["", user, &self.0].join("\0"));
+        Zeroizing::new(BASE64.encode(plain.as_bytes()))
     }
 }
 

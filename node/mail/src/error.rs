@@ -2,7 +2,26 @@
 
 use std::io;
 
-use crate::limits::REASON_MAX_CHARS;
+use data_encoding::BASE64;
+use zeroize::Zeroizing;
+
+use crate::{Password, limits::REASON_MAX_CHARS};
+
+/// This many bytes in a row that a password has too are hidden in a server's reason. A part is enough,
+/// since the reason may be cut off.
+const REPEATED_MIN_BYTES: usize = 4;
+
+/// What a server's code says about a login that it refused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LoginRefusal {
+    /// The name or the password is not valid.
+    Credentials,
+    /// The server can't take any login now.
+    Busy,
+    /// It may be either. Gmail has no code for too many connections, and other servers have none for a
+    /// wrong password.
+    Unclear,
+}
 
 /// Why a mail server could not be used. After [`Error::Unreachable`] and [`Error::Misbehaved`] a
 /// connection is of no more use.
@@ -10,8 +29,9 @@ use crate::limits::REASON_MAX_CHARS;
 pub enum Error {
     #[error("the account has no password")]
     NoPassword,
-    #[error("the server refused the name or the password")]
-    LoginRefused,
+    /// It holds the server's reason, as one short line of ASCII without the password.
+    #[error("the server refused the login")]
+    LoginRefused(LoginRefusal, String),
     #[error("the server takes no password, only OAuth")]
     NeedsOauth,
     #[error("the server's certificate is not valid")]
@@ -35,18 +55,39 @@ pub enum Error {
 impl Error {
     /// A rejection with this reason, made safe to show.
     pub(crate) fn rejected(reason: &[u8]) -> Self {
-        let printable: String = reason
+        let line: String = reason
             .iter()
             .take(REASON_MAX_CHARS)
-            .map(|&byte| {
-                if byte.is_ascii_graphic() {
-                    char::from(byte)
-                } else {
-                    ' '
-                }
-            })
+            .map(|byte| char::from(printable(*byte)))
             .collect();
-        Self::Rejected(printable.trim().to_owned())
+        Self::Rejected(line.trim().to_owned())
+    }
+
+    /// A refused login. `reason` is that of a [`Self::Rejected`], and may repeat the password as it was
+    /// typed or as it was sent.
+    pub(crate) fn login_refused(
+        refusal: LoginRefusal,
+        reason: &str,
+        user: &str,
+        password: &Password,
+    ) -> Self {
+        let secrets = [
+            Zeroizing::new(password.0.clone()),
+            Zeroizing::new(BASE64.encode(password.0.as_bytes())),
+            password.to_sasl_plain(user),
+        ];
+
+        let mut masked = reason.as_bytes().to_vec();
+        for secret in &secrets {
+            let secret = Zeroizing::new(Vec::from_iter(secret.bytes().map(printable)));
+            let length = secret.len().min(REPEATED_MIN_BYTES);
+            for (start, run) in reason.as_bytes().windows(length).enumerate() {
+                if secret.windows(length).any(|part| part == run) {
+                    masked[start..start + length].fill(b'*');
+                }
+            }
+        }
+        Self::LoginRefused(refusal, String::from_utf8_lossy(&masked).into_owned())
     }
 
     /// The error that a failed TLS handshake means.
@@ -70,5 +111,40 @@ impl From<io::Error> for Error {
 impl From<tokio::time::error::Elapsed> for Error {
     fn from(_: tokio::time::error::Elapsed) -> Self {
         Self::Unreachable
+    }
+}
+
+const fn printable(byte: u8) -> u8 {
+    if byte.is_ascii_graphic() { byte } else { b' ' }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_reason_for_a_refused_login_never_repeats_the_password() {
+        for (password, said, expected) in [
+            ("zibeline", "too many connections", "too many connections"),
+            ("zibeline", "bad: zibeline", "bad: ********"),
+            ("zibeline", "bad: zibel", "bad: *****"),
+            ("zibeline", "bad: emliZWxpbmU=", "bad: ************"),
+            (
+                "zibeline",
+                "bad: AGFuYQB6aWJlbGluZQ==",
+                "bad: ********************",
+            ),
+            ("mûre noire", "bad: mûre noire", "bad: ***********"),
+            ("xy", "bad: xy", "bad: **"),
+        ] {
+            let Error::Rejected(reason) = Error::rejected(said.as_bytes()) else {
+                panic!("it is a rejection")
+            };
+            let password = Password::new(password).unwrap();
+            assert_eq!(
+                Error::login_refused(LoginRefusal::Unclear, &reason, "ana", &password),
+                Error::LoginRefused(LoginRefusal::Unclear, expected.to_owned())
+            );
+        }
     }
 }

@@ -17,12 +17,10 @@ mod value;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use data_encoding::BASE64;
 use tokio::{
     io::{AsyncRead, AsyncWrite},
     time::timeout,
 };
-use zeroize::Zeroizing;
 
 use self::{
     connection::Connection,
@@ -33,7 +31,7 @@ pub use self::{
     summary::MailSummary,
 };
 use crate::{
-    Account, Error, Password, Security,
+    Account, Error, LoginRefusal, Password, Security,
     limits::{
         BODY_MAX_BYTES, FOLDERS_MAX, HEADER_MAX_BYTES, LOGIN_TIMEOUT, LOGOUT_TIMEOUT,
         RESPONSE_MAX_BYTES, SEARCH_MAX_BYTES,
@@ -42,7 +40,13 @@ use crate::{
     tls,
 };
 
-/// The codes of RFC 5530 with which a server refuses a login for reasons of its own.
+/// The codes of RFC 5530 with which a server refuses a name or a password.
+const CREDENTIALS_CODES: [&str; 3] = [
+    "[AUTHENTICATIONFAILED]",
+    "[AUTHORIZATIONFAILED]",
+    "[EXPIRED]",
+];
+/// Those with which it refuses a login for reasons of its own.
 const TRY_LATER_CODES: [&str; 4] = ["[UNAVAILABLE]", "[INUSE]", "[LIMIT]", "[SERVERBUG]"];
 
 /// A connection that is logged in.
@@ -113,22 +117,17 @@ impl Imap {
         Ok(Self(connection))
     }
 
-    /// Logs in, and then raises the limit on the size of answers. A refusal whose code means "try
-    /// later" gives `Unreachable`, and any other `LoginRefused`.
+    /// Logs in, and then raises the limit on the size of answers.
     async fn log_in(&mut self, user: &str, password: &Password) -> Result<(), Error> {
         let capabilities = self.capabilities().await?;
         self.0.may_identify = capabilities.has("ID");
 
-        // The server's reason is dropped, since it could repeat the password.
         self.authenticate(user, password, &capabilities)
             .await
             .map_err(|error| match error {
-                Error::Rejected(reason)
-                    if TRY_LATER_CODES.iter().any(|code| reason.starts_with(code)) =>
-                {
-                    Error::Unreachable
+                Error::Rejected(reason) => {
+                    Error::login_refused(classify_refusal(&reason), &reason, user, password)
                 }
-                Error::Rejected(_) => Error::LoginRefused,
                 other => other,
             })?;
 
@@ -157,8 +156,7 @@ impl Imap {
         capabilities: &Capabilities,
     ) -> Result<(), Error> {
         if capabilities.has("AUTH=PLAIN") {
-            let plain = Zeroizing::new(["", user, &password.0].join("\0"));
-            let encoded = Zeroizing::new(BASE64.encode(plain.as_bytes()));
+            let encoded = password.to_sasl_plain(user);
             self.0
                 .execute_with_continuation("AUTHENTICATE PLAIN", encoded.as_bytes())
                 .await
@@ -379,6 +377,19 @@ impl Imap {
         uids.sort_unstable();
         uids.dedup();
         Ok(uids)
+    }
+}
+
+/// Reads the code with which the reason for a refused login begins.
+fn classify_refusal(reason: &str) -> LoginRefusal {
+    let reason = reason.to_ascii_uppercase();
+    let has_one_of = |codes: &[&str]| codes.iter().any(|code| reason.starts_with(code));
+    if has_one_of(&CREDENTIALS_CODES) {
+        LoginRefusal::Credentials
+    } else if has_one_of(&TRY_LATER_CODES) {
+        LoginRefusal::Busy
+    } else {
+        LoginRefusal::Unclear
     }
 }
 

@@ -15,7 +15,7 @@ mod tls;
 
 pub use self::{
     account::{Account, Password, Security, Server, Service, is_address, is_user_name},
-    error::Error,
+    error::{Error, LoginRefusal},
     imap::{Folder, FolderStatus, Imap, MailSummary, Role},
     limits::BATCH_MAX,
     smtp::{Smtp, send},

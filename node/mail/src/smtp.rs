@@ -20,7 +20,7 @@ use lettre::{
 use tokio::time::timeout;
 
 use crate::{
-    Account, Error, is_address,
+    Account, Error, LoginRefusal, is_address,
     limits::{COMMAND_TIMEOUT, LOGIN_TIMEOUT, LOGOUT_TIMEOUT, SILENCE_MAX},
 };
 
@@ -144,8 +144,23 @@ async fn log_in(account: &Account) -> Result<AsyncSmtpConnection, Error> {
     let credentials = Credentials::new(account.user.clone(), password.0.clone());
     match connection.auth(&MECHANISMS, &credentials).await {
         Ok(_) => Ok(connection),
-        Err(error) if error.is_permanent() => Err(Error::LoginRefused),
-        Err(error) => Err(connection_error(&error)),
+        Err(error) => Err(match command_error(&error) {
+            Error::Rejected(reason) => {
+                Error::login_refused(classify_refusal(&reason), &reason, &account.user, password)
+            }
+            other => other,
+        }),
+    }
+}
+
+/// Reads the code with which the reason for a refused login begins (RFC 4954).
+fn classify_refusal(reason: &str) -> LoginRefusal {
+    if reason.starts_with("535") {
+        LoginRefusal::Credentials
+    } else if reason.starts_with('4') {
+        LoginRefusal::Busy
+    } else {
+        LoginRefusal::Unclear
     }
 }
 
@@ -226,6 +241,23 @@ mod tests {
             smtp.send(to, b"A: b\n\n.\rQUIT\n").await
         };
         tokio::join!(client, server)
+    }
+
+    #[test]
+    fn only_one_code_means_a_wrong_password() {
+        let reasons = [
+            "535 5.7.8 wrong",
+            "454 4.7.0 too many logins",
+            "534 5.7.14 use a browser",
+        ];
+        assert_eq!(
+            reasons.map(classify_refusal),
+            [
+                LoginRefusal::Credentials,
+                LoginRefusal::Busy,
+                LoginRefusal::Unclear
+            ]
+        );
     }
 
     #[tokio::test]

@@ -7,6 +7,7 @@
 mod documents;
 mod intake;
 mod ledger;
+mod login_retries;
 pub mod polling;
 pub(crate) mod private;
 mod reading;

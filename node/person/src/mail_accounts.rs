@@ -15,7 +15,7 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
 };
 pub use allod_mail::Service;
-use allod_mail::{Account, Error, Password};
+use allod_mail::{Account, Error, LoginRefusal, Password};
 use allod_protocol::{
     model::{codec::Coded, time::Timestamp},
     step::{
@@ -81,11 +81,15 @@ pub struct MailAccount {
 pub const fn state_for_error(error: &Error) -> MailAccountState {
     match error {
         Error::NoPassword => MailAccountState::NeedsPassword,
-        Error::LoginRefused | Error::NeedsOauth => MailAccountState::LoginRefused,
-        Error::Untrusted | Error::NoTls => MailAccountState::Untrusted,
-        Error::Unreachable | Error::Misbehaved | Error::Rejected(_) | Error::OutcomeUnknown => {
-            MailAccountState::Unreachable
+        Error::LoginRefused(LoginRefusal::Credentials, _) | Error::NeedsOauth => {
+            MailAccountState::LoginRefused
         }
+        Error::Untrusted | Error::NoTls => MailAccountState::Untrusted,
+        Error::LoginRefused(..)
+        | Error::Unreachable
+        | Error::Misbehaved
+        | Error::Rejected(_)
+        | Error::OutcomeUnknown => MailAccountState::Unreachable,
     }
 }
 
@@ -232,7 +236,17 @@ pub fn server_failure(account: &Account, service: Service, error: Error) -> Fail
 
     Failure::from(match error {
         Error::NoPassword => NodeRefusal::MailNoPassword { mail_account },
-        Error::LoginRefused => NodeRefusal::MailLoginRefused { mail_account, host },
+        Error::LoginRefused(LoginRefusal::Credentials, said) => NodeRefusal::MailLoginRefused {
+            mail_account,
+            host,
+            said,
+        },
+        Error::LoginRefused(LoginRefusal::Unclear, said) => NodeRefusal::MailLoginFailed {
+            mail_account,
+            host,
+            said,
+        },
+        Error::LoginRefused(LoginRefusal::Busy, said) => NodeRefusal::MailBusy { host, said },
         Error::NeedsOauth => NodeRefusal::MailNeedsOauth { mail_account },
         Error::Untrusted => NodeRefusal::MailUntrusted { mail_account, host },
         Error::NoTls => NodeRefusal::MailNoTls {

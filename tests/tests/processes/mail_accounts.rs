@@ -8,7 +8,7 @@ use allod_harness::{
     canary, eventually,
     mail::{JUNK, MailServer, SENT},
 };
-use allod_mail::{Account, Error, Imap, Password, Role, Security, Server};
+use allod_mail::{Account, Error, Imap, LoginRefusal, Password, Role, Security, Server};
 
 const ANA: &str = "ana@post.example";
 const SHOP: &str = "privacy@shop.example";
@@ -109,25 +109,28 @@ async fn reading_changes_nothing_and_a_letter_is_sent_and_kept_once() {
         password: Password::new("wrong"),
         ..account.clone()
     };
-    for (account, expected) in [
-        (wrong, Error::LoginRefused),
-        (
-            Account {
-                ca: None,
-                ..account
-            },
-            Error::Untrusted,
-        ),
+    for refused in [
+        Imap::connect(&wrong).await.err(),
+        allod_mail::send(&wrong, SHOP, letter).await.err(),
     ] {
-        assert_eq!(
-            Imap::connect(&account).await.err().as_ref(),
-            Some(&expected)
-        );
-        assert_eq!(
-            allod_mail::send(&account, SHOP, letter).await,
-            Err(expected)
+        assert!(
+            matches!(&refused, Some(Error::LoginRefused(LoginRefusal::Credentials, said)) if said.contains("failed")),
+            "{refused:?}"
         );
     }
+
+    let untrusted = Account {
+        ca: None,
+        ..account
+    };
+    assert_eq!(
+        Imap::connect(&untrusted).await.err(),
+        Some(Error::Untrusted)
+    );
+    assert_eq!(
+        allod_mail::send(&untrusted, SHOP, letter).await,
+        Err(Error::Untrusted)
+    );
     assert!(
         server
             .log()

@@ -121,16 +121,40 @@ async fn a_refused_login_is_told_from_a_busy_server_and_from_oauth() {
         [r#"a2 LOGIN "a\"na" {8}"#, "zibeline"]
     );
 
+    for (reason, refusal) in [
+        (
+            "[AUTHENTICATIONFAILED] Invalid credentials",
+            LoginRefusal::Credentials,
+        ),
+        (
+            "[AuthorizationFailed] not for you",
+            LoginRefusal::Credentials,
+        ),
+        ("[EXPIRED] choose a new one", LoginRefusal::Credentials),
+        ("[UNAVAILABLE] later", LoginRefusal::Busy),
+        ("[LIMIT] slow down", LoginRefusal::Busy),
+        (
+            "[ALERT] Too many simultaneous connections. (Failure)",
+            LoginRefusal::Unclear,
+        ),
+        ("login failed", LoginRefusal::Unclear),
+    ] {
+        let (mut imap, _) = scripted(&[
+            "* CAPABILITY AUTH=PLAIN\r\nTAG OK",
+            "+",
+            &format!("TAG NO {reason}"),
+        ]);
+        assert_eq!(
+            log_in(&mut imap).await,
+            Err(Error::LoginRefused(refusal, reason.to_owned()))
+        );
+    }
+
     for (offers, answer, expected) in [
         (
             "AUTH=PLAIN",
             "TAG NO zibeline is wrong",
-            Error::LoginRefused,
-        ),
-        (
-            "AUTH=PLAIN",
-            "TAG NO [UNAVAILABLE] later",
-            Error::Unreachable,
+            Error::LoginRefused(LoginRefusal::Unclear, "******** is wrong".to_owned()),
         ),
         ("AUTH=PLAIN", "+ once more", Error::Misbehaved),
         ("LOGINDISABLED AUTH=XOAUTH2", "TAG OK", Error::NeedsOauth),

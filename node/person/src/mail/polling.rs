@@ -10,7 +10,7 @@ use tokio::{
     time::Instant,
 };
 
-use super::reading;
+use super::{login_retries::LoginRetries, reading};
 use crate::mail_accounts;
 
 /// The pause after the list of mail accounts could not be read.
@@ -24,7 +24,7 @@ struct ReadingLock(Mutex<()>);
 #[derive(Clone, Copy, PartialEq)]
 pub enum Trigger {
     /// The interval is over. A refused password is not sent again, since providers lock an account
-    /// for that.
+    /// for that. After an unclear refusal, [`LoginRetries`] decides.
     Interval,
     /// The person asked for it.
     Person,
@@ -102,7 +102,10 @@ pub async fn read_exclusively(
     let mut changes = mail_accounts::subscribe_to_changes(api);
     loop {
         let mail_account = mail_accounts::require(api, address).await?;
-        if cause == Trigger::Interval && mail_account.state.waits_for_password() {
+        let is_pausing = api
+            .state::<LoginRetries>()
+            .is_pausing(mail_account.revision, api.now());
+        if cause == Trigger::Interval && (is_pausing || mail_account.state.waits_for_password()) {
             return Ok(Vec::new());
         }
 

@@ -22,6 +22,7 @@ use itertools::Itertools;
 use super::{
     intake::{self, Findings, Incoming, Intake, MailBody, Place},
     ledger::{self, FolderCursor, Ledger},
+    login_retries::LoginRetries,
     private,
 };
 use crate::{
@@ -242,14 +243,12 @@ pub async fn read_mail_account(
     }
 
     // The state comes first: whatever fails next, a refused password is not sent again.
+    let retries = api.state::<LoginRetries>();
     if let Some(error) = &server_error {
-        mail_accounts::record_check(
-            api,
-            mail_account,
-            mail_accounts::state_for_error(error),
-            None,
-        )
-        .await?;
+        let state = retries.record_failure(mail_account.revision, error, api.now());
+        mail_accounts::record_check(api, mail_account, state, None).await?;
+    } else {
+        retries.record_success(mail_account.revision);
     }
 
     reader.write_senders_to_register().await?;
