@@ -6,6 +6,9 @@
 //! Anybody can send a mail whose structure is huge or deeply nested. Such a mail comes without that
 //! structure, and the mails after it are still read.
 //!
+//! Yahoo shows only the newest 10,000 mails of a folder, unless `UIDONLY` is enabled. It then handles a
+//! limited number of mails in one command, so searches and fetches are split.
+//!
 //! `async-imap` is not used: it allocates what a server announces, recurses as deep as a mail
 //! nests, and ends the session at a response that it can't parse. One mail could then block an
 //! account for good.
@@ -34,7 +37,7 @@ use crate::{
     Account, Error, LoginRefusal, Password, Security,
     limits::{
         BODY_MAX_BYTES, FOLDERS_MAX, HEADER_MAX_BYTES, LOGIN_TIMEOUT, LOGOUT_TIMEOUT,
-        RESPONSE_MAX_BYTES, SEARCH_MAX_BYTES,
+        RESPONSE_MAX_BYTES, SEARCH_MAX_BYTES, UIDS_MAX,
     },
     smtp::with_crlf,
     tls,
@@ -63,7 +66,8 @@ impl<S: AsyncRead + AsyncWrite + Send + Sync + Unpin> Stream for S {}
 /// A folder as it was when it was opened.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FolderStatus {
-    /// When it changes, the UIDs that were seen before mean nothing.
+    /// When it changes, the folder must be read from its start: the server has numbered the mails anew, or
+    /// may show older ones than before.
     pub uid_validity: u32,
     /// The UID that the next mail will have at least, if the server names it.
     pub uid_next: Option<u32>,
@@ -80,6 +84,12 @@ impl Capabilities {
             .split(|byte| *byte == b' ')
             .any(|offered| offered.eq_ignore_ascii_case(name.as_bytes()))
     }
+
+    fn message_limit(&self) -> Option<usize> {
+        let mut offered = self.0.split(|byte| *byte == b' ');
+        let limit = offered.find_map(|name| strip_prefix_ignore_case(name, "MESSAGELIMIT="))?;
+        Some(parse_number(limit)?.max(1) as usize)
+    }
 }
 
 impl Imap {
@@ -93,6 +103,7 @@ impl Imap {
         let connecting = async {
             let mut imap = Self::open(account).await?;
             imap.log_in(&account.user, password).await?;
+            imap.show_all_mail().await?;
             Ok(imap)
         };
         timeout(LOGIN_TIMEOUT, Box::pin(connecting)).await?
@@ -132,6 +143,21 @@ impl Imap {
             })?;
 
         self.0.allow_large_answers();
+        Ok(())
+    }
+
+    /// Enables `UIDONLY` if the server offers it, and notes its limit, which it names only after the login.
+    /// A refusal is an error, since older mail would otherwise be passed over unnoticed.
+    async fn show_all_mail(&mut self) -> Result<(), Error> {
+        let capabilities = self.capabilities().await?;
+        self.0.message_limit = capabilities.message_limit().unwrap_or(usize::MAX);
+
+        if capabilities.has("UIDONLY") {
+            self.0
+                .execute("ENABLE UIDONLY", RESPONSE_MAX_BYTES, |_| {})
+                .await?;
+            self.0.is_uid_only = true;
+        }
         Ok(())
     }
 
@@ -230,8 +256,15 @@ impl Imap {
 
         // A server without UIDVALIDITY costs only a second look at mails, since each is also known
         // by its digest.
+        let uid_validity = uid_validity.unwrap_or_default();
+
+        // A folder that was read without `UIDONLY` may have hidden its older mail, so the two differ.
         Ok(FolderStatus {
-            uid_validity: uid_validity.unwrap_or_default(),
+            uid_validity: if self.0.is_uid_only {
+                !uid_validity
+            } else {
+                uid_validity
+            },
             uid_next,
             exists,
         })
@@ -242,15 +275,70 @@ impl Imap {
         let Some(first) = last.checked_add(1) else {
             return Ok(Vec::new());
         };
-        let mut uids = self.search(&format!("UID {first}:*")).await?;
+
+        let limit = self.0.message_limit;
+        let mut uids = Vec::new();
+        let mut ranges = vec![(first, u32::MAX)];
+        while let Some((low, high)) = ranges.pop() {
+            let found = match self.search_range(low, high).await {
+                Err(Error::Rejected(_)) if (high - low) as usize >= limit => {
+                    let middle = low.midpoint(high);
+                    ranges.extend([(middle + 1, high), (low, middle)]);
+                    continue;
+                }
+                outcome => outcome?,
+            };
+
+            // An answer that reaches the limit may have been cut off at either end.
+            if found.len() >= limit
+                && let (Some(&lowest), Some(&highest)) = (found.first(), found.last())
+            {
+                if highest < high {
+                    ranges.push((highest + 1, high));
+                }
+                if low < lowest {
+                    ranges.push((low, lowest - 1));
+                }
+            }
+
+            uids.extend(found);
+            if uids.len() > UIDS_MAX {
+                return Err(Error::Misbehaved);
+            }
+        }
+
+        uids.sort_unstable();
+        Ok(uids)
+    }
+
+    /// Asks once for the UIDs from `low` to `high`, and returns them in ascending order.
+    async fn search_range(&mut self, low: u32, high: u32) -> Result<Vec<u32>, Error> {
+        let criteria = if high == u32::MAX {
+            format!("UID {low}:*")
+        } else {
+            format!("UID {low}:{high}")
+        };
+        let mut uids = self.search(&criteria).await?;
         // A range that ends with `*` always includes the folder's last mail.
-        uids.retain(|uid| *uid > last);
+        uids.retain(|uid| (low..=high).contains(uid));
         Ok(uids)
     }
 
     /// The summaries of up to [`crate::BATCH_MAX`] mails, in ascending order. Mails that are gone
     /// are left out.
     pub async fn fetch_summaries(&mut self, uids: &[u32]) -> Result<Vec<MailSummary>, Error> {
+        let mut summaries = Vec::new();
+        for part in uids.chunks(self.0.message_limit) {
+            summaries.extend(self.fetch_summaries_within_limit(part).await?);
+        }
+        summaries.sort_by_key(|summary| summary.uid);
+        Ok(summaries)
+    }
+
+    async fn fetch_summaries_within_limit(
+        &mut self,
+        uids: &[u32],
+    ) -> Result<Vec<MailSummary>, Error> {
         let mut missing: BTreeSet<u32> = uids.iter().copied().collect();
         let mut summaries = BTreeMap::new();
         // The second round is for mails whose structure the server could not tell, or we could not
@@ -292,8 +380,7 @@ impl Imap {
         let mut found = None;
         let max_bytes = max_bytes.min(BODY_MAX_BYTES);
         let on_response = |line: &[u8]| {
-            let fetched =
-                FetchResponse::parse(line).filter(|fetched| fetched.number("UID") == Some(uid));
+            let fetched = FetchResponse::parse(line).filter(|fetched| fetched.uid() == Some(uid));
             if let Some(body) = fetched.as_ref().and_then(FetchResponse::body) {
                 found = Some(body[..body.len().min(max_bytes)].to_vec());
             }

@@ -24,6 +24,8 @@ pub const BODY_MAX_BYTES: usize = 48 << 20;
 pub const RESPONSE_MAX_BYTES: usize = 512 << 10;
 /// The list of a folder's UIDs, which has room for a million mails.
 pub const SEARCH_MAX_BYTES: usize = 12 << 20;
+/// The UIDs of a folder that a server lists in several answers.
+pub const UIDS_MAX: usize = 2_000_000;
 /// All that one command may read, including what is skipped. Before the login it is
 /// [`RESPONSE_MAX_BYTES`].
 pub const COMMAND_MAX_BYTES: usize = 256 << 20;

@@ -28,6 +28,10 @@ pub struct Connection<S> {
     is_poisoned: bool,
     /// The server offers the command `ID`, and has not had it.
     pub may_identify: bool,
+    /// The server has accepted `ENABLE UIDONLY` (RFC 9586).
+    pub is_uid_only: bool,
+    /// The most mails that the server handles in one command (RFC 9738). It is at least 1.
+    pub message_limit: usize,
 }
 
 impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
@@ -40,6 +44,8 @@ impl<S: AsyncRead + AsyncWrite + Unpin> Connection<S> {
             has_skipped: false,
             is_poisoned: false,
             may_identify: false,
+            is_uid_only: false,
+            message_limit: usize::MAX,
         }
     }
 

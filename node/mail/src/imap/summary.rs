@@ -31,7 +31,7 @@ impl MailSummary {
         collect_file_names(structure.unwrap_or_default(), &mut file_names);
 
         Some(Self {
-            uid: fetched.number("UID")?,
+            uid: fetched.uid()?,
             arrived_s: fetched
                 .item("INTERNALDATE")
                 .and_then(Value::as_bytes)

@@ -267,3 +267,100 @@ async fn a_server_that_opens_no_folder_for_a_nameless_client_is_told_the_name_on
     );
     assert_eq!(server.await.unwrap()[4], r#"a4 ID ("name" "Allod")"#);
 }
+
+#[tokio::test]
+async fn a_server_that_hides_older_mail_is_asked_to_show_all_of_it() {
+    let offers = "* CAPABILITY IMAP4rev1 ENABLE UIDONLY MESSAGELIMIT=2\r\nTAG OK";
+    let opened = "* OK [UIDVALIDITY 7] x\r\nTAG OK";
+    let header = |uid: u32| format!("* {uid} UIDFETCH (BODY[HEADER] \"X: y\")\r\n");
+    let (mut imap, server) = scripted(&[
+        offers,
+        "* ENABLED UIDONLY\r\nTAG OK",
+        opened,
+        &format!("{}{}TAG OK", header(4), header(5)),
+        &format!("{}TAG OK", header(9)),
+        "* 9 UIDFETCH (UID 9 BODY[] \"mail\")\r\nTAG OK",
+    ]);
+    imap.show_all_mail().await.unwrap();
+    assert_ne!(imap.examine("INBOX").await.unwrap().uid_validity, 7);
+    let heads = imap.fetch_summaries(&[4, 5, 9]).await.unwrap();
+    assert_eq!(Vec::from_iter(heads.iter().map(|head| head.uid)), [4, 5, 9]);
+    assert_eq!(imap.fetch_mail(9, 99).await, Ok(Some(b"mail".to_vec())));
+
+    let heard = server.await.unwrap();
+    assert_eq!(heard[1], "a2 ENABLE UIDONLY");
+    assert!(heard[3].starts_with("a4 UID FETCH 4:5 ("), "{heard:?}");
+
+    let (mut imap, _) = scripted(&["* CAPABILITY IMAP4rev1 ENABLE\r\nTAG OK", opened]);
+    imap.show_all_mail().await.unwrap();
+    assert_eq!(imap.examine("INBOX").await.unwrap().uid_validity, 7);
+
+    let (mut imap, _) = scripted(&[offers, "TAG NO not now"]);
+    assert_eq!(
+        imap.show_all_mail().await,
+        Err(Error::Rejected("not now".to_owned()))
+    );
+}
+
+/// What a server does with a search that finds more mails than its limit.
+#[derive(Clone, Copy, Debug)]
+enum OverLimit {
+    ListsNewest,
+    ListsOldest,
+    Refuses,
+}
+
+/// Answers the searches in a folder with these UIDs, under a limit of 3.
+async fn serve_searches(stream: impl Stream, all: Vec<u32>, over_limit: OverLimit) {
+    let mut stream = BufReader::new(stream);
+    let mut line = String::new();
+    while stream.read_line(&mut line).await.unwrap_or(0) > 0 {
+        let (tag, range) = line.trim_end().split_once(" UID SEARCH UID ").unwrap();
+        let (low, high) = range.split_once(':').unwrap();
+        let range = low.parse::<u32>().unwrap()..=high.parse().unwrap_or(u32::MAX);
+        let found = Vec::from_iter(
+            all.iter()
+                .filter(|uid| range.contains(*uid))
+                .map(u32::to_string),
+        );
+
+        let listed = |uids: &[String]| format!("* SEARCH {}\r\n{tag} OK\r\n", uids.join(" "));
+        let answer = match over_limit {
+            _ if found.len() <= 3 => listed(&found),
+            OverLimit::ListsNewest => listed(&found[found.len() - 3..]),
+            OverLimit::ListsOldest => listed(&found[..3]),
+            OverLimit::Refuses => format!("{tag} NO [LIMIT] too many\r\n"),
+        };
+        stream.write_all(answer.as_bytes()).await.unwrap();
+        line.clear();
+    }
+}
+
+#[tokio::test]
+async fn all_mails_of_a_folder_are_listed_whatever_a_server_does_at_its_limit() {
+    let all = vec![1, 2, 3, 4, 5, 9, 10, 700, 701, 702, 434_000];
+    for over_limit in [
+        OverLimit::ListsNewest,
+        OverLimit::ListsOldest,
+        OverLimit::Refuses,
+    ] {
+        let (ours, theirs) = tokio::io::duplex(1 << 16);
+        tokio::spawn(serve_searches(theirs, all.clone(), over_limit));
+        let mut imap = Imap(Connection::new(Box::new(ours)));
+        imap.0.message_limit = 3;
+
+        assert_eq!(imap.uids_after(0).await.unwrap(), all, "{over_limit:?}");
+        assert_eq!(
+            imap.uids_after(4).await.unwrap(),
+            &all[4..],
+            "{over_limit:?}"
+        );
+    }
+
+    let (mut imap, _) = scripted(&["TAG NO never"; 40]);
+    imap.0.message_limit = 3;
+    assert_eq!(
+        imap.uids_after(0).await,
+        Err(Error::Rejected("never".to_owned()))
+    );
+}

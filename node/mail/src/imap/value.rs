@@ -112,21 +112,39 @@ impl<'a> Reader<'a> {
     }
 }
 
-/// The items of a `FETCH` response: each name is followed by its value.
-pub struct FetchResponse<'a>(Vec<Value<'a>>);
+/// A response with the data of one mail.
+pub struct FetchResponse<'a> {
+    /// The number with which a `UIDFETCH` response begins.
+    leading_uid: Option<u32>,
+    /// Each name is followed by its value.
+    items: Vec<Value<'a>>,
+}
 
 impl<'a> FetchResponse<'a> {
-    /// Parses `NUMBER FETCH (ITEMS)`. Returns `None` for any other response.
+    /// Parses `NUMBER FETCH (ITEMS)` or `UID UIDFETCH (ITEMS)`. Returns `None` for any other response.
     pub fn parse(response: &'a [u8]) -> Option<Self> {
-        match <[Value<'a>; 3]>::try_from(Value::parse_all(response)?).ok()? {
-            [_, keyword, Value::List(items)] if keyword.matches("FETCH") => Some(Self(items)),
-            _ => None,
-        }
+        let values = <[Value<'a>; 3]>::try_from(Value::parse_all(response)?).ok()?;
+        let [number, keyword, Value::List(items)] = values else {
+            return None;
+        };
+
+        let leading_uid = if keyword.matches("UIDFETCH") {
+            Some(parse_number(number.as_bytes()?)?)
+        } else if keyword.matches("FETCH") {
+            None
+        } else {
+            return None;
+        };
+        Some(Self { leading_uid, items })
+    }
+
+    pub fn uid(&self) -> Option<u32> {
+        self.leading_uid.or_else(|| self.number("UID"))
     }
 
     /// The value of the first item whose name has this prefix.
     pub fn item(&self, prefix: &str) -> Option<&Value<'a>> {
-        let (pairs, _) = self.0.as_chunks();
+        let (pairs, _) = self.items.as_chunks();
         let [_, value] = pairs.iter().find(|[name, _]| {
             name.as_bytes()
                 .is_some_and(|name| strip_prefix_ignore_case(name, prefix).is_some())

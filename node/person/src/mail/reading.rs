@@ -196,6 +196,17 @@ impl OpenFolder {
         }
     }
 
+    /// Reports the mail that a server counts but does not list, if the folder is read from its start.
+    fn report_unlisted(&mut self, mail_count: u32, listed: &[u32]) {
+        if self.cursor.last_uid == 0
+            && listed.len() < mail_count as usize
+            && let Some(oldest) = listed.first().filter(|uid| **uid > 1)
+        {
+            self.findings
+                .report_skipped(&format!("UID 1–{}", oldest - 1), MailWhy::Refused);
+        }
+    }
+
     fn has_too_many_postponed(&self) -> bool {
         self.cursor.retries.len() >= POSTPONED_MAX
     }
@@ -421,6 +432,7 @@ impl<'r> MailAccountReader<'r> {
         }
 
         let new_uids = self.list_new_uids(folder, newest_uid).await?;
+        folder.report_unlisted(status.exists, &new_uids);
         let first_of_newest = new_uids.len().saturating_sub(NEWEST_COUNT);
         folder.newest_from = new_uids.get(first_of_newest).copied().unwrap_or_default();
 
@@ -598,6 +610,32 @@ impl<'r> MailAccountReader<'r> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn mail_that_a_server_counts_but_does_not_list_is_reported() {
+        let inbox = Folder {
+            name: "INBOX".to_owned(),
+            role: Role::Inbox,
+        };
+        let reported = |last_uid: u32, mail_count: u32| {
+            let cursor = FolderCursor {
+                last_uid,
+                ..FolderCursor::default()
+            };
+            let mut folder = OpenFolder::new(1, &inbox, cursor);
+            folder.report_unlisted(mail_count, &[8, 9]);
+            folder
+                .findings
+                .batch
+                .skipped
+                .pop()
+                .map(|skipped| skipped.place)
+        };
+
+        assert_eq!(reported(0, 5).as_deref(), Some("INBOX, UID 1–7"));
+        assert_eq!(reported(0, 2), None);
+        assert_eq!(reported(7, 5), None);
+    }
 
     #[test]
     fn gmail_is_read_once_and_nothing_below_the_trash() {
