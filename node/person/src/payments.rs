@@ -20,7 +20,7 @@ use allod_finance::{
 };
 use allod_messages::insights::decimal_text;
 use allod_protocol::model::refusal::Code;
-use allod_search::Index;
+use allod_search::{Index, NumberSearch};
 use allod_text::sender_names::name_key;
 use itertools::Itertools;
 
@@ -100,14 +100,19 @@ async fn build_filter(api: &Api, books: &Books, request: ListPayments) -> Reply<
         }
         None => Flow::Spending,
     };
-    let payees = match (request.company, request.payee) {
+    let searched = match (request.company, request.payee) {
         (None, None) => None,
-        (Some(who), None) => {
-            let payees = find_company_payees(api, books, &who).await?;
-            Some(require_payees(payees, who)?)
-        }
-        (None, Some(name)) => Some(require_payees(books.find_payees(&name), name)?),
+        (Some(who), None) => Some((find_company_payees(api, books, &who).await?, who)),
+        (None, Some(name)) => Some((books.find_payees(&name), name)),
         (Some(_), Some(_)) => return Err(bad_parameter("payee", "does not go with company")),
+    };
+    let (payees, payment_indexes) = match searched {
+        None => (None, None),
+        Some((payees, text)) if payees.is_empty() => (
+            Some(payees),
+            Some(require_payments_of_amount(books, flow, text)?),
+        ),
+        Some((payees, _)) => (Some(payees), None),
     };
     let currency = match request.currency {
         Some(code) if code == NO_CURRENCY => Some(String::new()),
@@ -120,7 +125,7 @@ async fn build_filter(api: &Api, books: &Books, request: ListPayments) -> Reply<
         category: request.category,
         payees,
         currency,
-        payment_indexes: None,
+        payment_indexes,
     };
     match request.contract {
         Some(payment_id) => restrict_to_contract(filter, books, &payment_id),
@@ -161,13 +166,21 @@ fn restrict_to_contract(mut filter: Filter, books: &Books, payment_id: &str) -> 
     Ok(filter)
 }
 
-/// Returns the payees that `name` matched, and refuses the name if there are none.
-fn require_payees(payees: BTreeSet<String>, name: String) -> Reply<BTreeSet<String>> {
-    if payees.is_empty() {
-        Err(NodeRefusal::NeverPaid { name }.into())
-    } else {
-        Ok(payees)
+/// Reads a search that names no payee as an amount. Returns the indexes of the spending of that amount,
+/// and refuses the search if there is none.
+fn require_payments_of_amount(books: &Books, flow: Flow, text: String) -> Reply<Vec<usize>> {
+    let indexes = match NumberSearch::parse(&text) {
+        Some(number) if flow == Flow::Spending && number.other_words().is_empty() => books
+            .payments
+            .iter()
+            .positions(|payment| number.is_in(&payment.amount.to_string()))
+            .collect(),
+        _ => Vec::new(),
+    };
+    if indexes.is_empty() {
+        return Err(NodeRefusal::NeverPaid { name: text }.into());
     }
+    Ok(indexes)
 }
 
 /// Finds the payees that the register joins under this company. A name that it does not know may

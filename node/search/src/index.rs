@@ -14,6 +14,7 @@ mod budget;
 mod customers;
 mod encoding;
 pub mod links;
+mod numbers;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod query;
 mod refresh;
@@ -32,7 +33,7 @@ use allod_protocol::{
 };
 use serde_json::Value as Json;
 
-pub use self::{books::LazyBooks, search::SearchHit};
+pub use self::{books::LazyBooks, numbers::NumberSearch, search::SearchHit};
 use self::{
     budget::Budgets,
     encoding::{Detail, EncodedRecord, as_str},

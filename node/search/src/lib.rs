@@ -4,6 +4,7 @@
 //! index then answers without the engine:
 //!
 //! - [`Index::search`] finds fields by their words, and returns each as a [`SearchHit`].
+//! - [`NumberSearch`] is the rule by which an amount or a phone number is found.
 //! - [`Index::list_records`] lists the records of a kind, and [`links`] finds a company's records
 //!   that are linked to no customer.
 //! - [`terms`] is the rule by which a company finds a customer, also by lent values.
@@ -14,4 +15,4 @@ mod index;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::index::query::Query;
-pub use self::index::{Index, LazyBooks, SearchHit, links, terms};
+pub use self::index::{Index, LazyBooks, NumberSearch, SearchHit, links, terms};

@@ -273,6 +273,14 @@ fn a_fraudster_gains_nothing_and_what_the_person_did_stays_done() {
     );
     assert_eq!(ana.items("bill list --company Belvoir").len(), 2);
     assert_eq!(ana.items("bill list --search 'belv b-77'").len(), 1);
+    for amount in ["64.20", "€64.20", "belv 64,20 €"] {
+        let found = ana.items(&format!("bill list --search '{amount}'"));
+        assert!(
+            found.iter().any(|bill| bill["reference"] == "B-77"),
+            "{amount}"
+        );
+    }
+    assert!(ana.items("bill list --search 'belv 164,20 €'").is_empty());
     assert_eq!(
         ana.items("spending payments").len(),
         2,

@@ -51,7 +51,14 @@ fn an_answer_that_has_left_is_the_same_for_everybody_until_the_month_ends() {
     ana.run("set forged/spend/monthly='1 EUR'");
     ana.run(&format!("export --to {}", export.display()));
     let exported = fs::read_to_string(&export).unwrap();
-    assert!(!exported.contains("answer/") && ana.items("data search '500 EUR'").is_empty());
+    assert!(!exported.contains("answer/"));
+    // The answer is a text, and her own numbers of that value are found.
+    for found in ana.items("data search '500 EUR'") {
+        assert!(
+            found["type"] == "decimal" || found["type"] == "integer",
+            "{found}"
+        );
+    }
     fs::write(&export, exported.replace("forged/", "answer/")).unwrap();
     assert_eq!(
         ana.run(&format!("import {}", export.display()))["skipped"]

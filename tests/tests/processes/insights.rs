@@ -144,6 +144,7 @@ fn sums_keep_currencies_apart_and_count_a_meter_once() {
         paid("--company company/ondelle --limit 1 --after 12"),
         ["2029-12-05 19.99 EUR Ondelle"]
     );
+    assert_eq!(paid("--company '7,50 £'"), ["2030-12-04 7.5 GBP Tesco"]);
     assert_eq!(
         paid("--category Groceries --since 2030-12-01"),
         ["2030-12-12 284.1 EUR Monoprix", "2030-12-04 7.5 GBP Tesco"]

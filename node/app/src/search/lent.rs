@@ -15,7 +15,7 @@ use allod_protocol::{
         tx::{StepResult, Tx},
     },
 };
-use allod_search::terms;
+use allod_search::{NumberSearch, terms};
 
 use crate::server::{Api, Reply};
 
@@ -47,6 +47,8 @@ impl LentSearch {
         };
         let listed = reading::list(tx, &peer, self.kind.as_ref(), None, purpose, None, &page)?;
         let query = terms::words(&self.text);
+        let number =
+            NumberSearch::parse(&self.text).filter(|number| number.other_words().is_empty());
         let mut found = Vec::new();
 
         for record in &listed.items {
@@ -63,7 +65,9 @@ impl LentSearch {
 
                 let text = view.value.to_string();
                 let terms = terms::of_value(path.field.as_str(), &text);
-                if view.value.value_type() != Type::Bytes && matches_query(&terms, &query) {
+                let is_match = matches_query(&terms, &query)
+                    || number.as_ref().is_some_and(|number| number.is_in(&text));
+                if view.value.value_type() != Type::Bytes && is_match {
                     found.push((text.len(), path));
                 }
             }

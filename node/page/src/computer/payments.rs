@@ -194,7 +194,7 @@ pub async fn of_search(context: &PageContext, words: &str) -> Html {
         .await
         .and_then(Result::ok);
     html! {
-        @if let Some(found) = found.filter(|found| !found.items.is_empty()) {
+        @if let Some(found) = found.filter(|found| !found.items.is_empty() && !found.payees.is_empty()) {
             (link_line(payee_path(words), msg!("payments-to", name = join_short_names(found.payees))))
         }
     }

@@ -156,15 +156,21 @@ struct CachedListing {
 }
 
 /// Finds the debts and other documents in one of whose documents each of the `words` begins a word.
+/// An amount or a phone number among them is found however it is written.
 pub async fn search<'l>(
     api: &Api,
     listing: &'l Arc<Listing>,
     words: &str,
 ) -> Reply<Vec<&'l ListedDocument>> {
-    let words: Vec<String> = payee::key(words)
-        .split_whitespace()
-        .map(|word| format!(" {word}"))
-        .collect();
+    let split = |text: &str| -> Vec<String> {
+        payee::key(text)
+            .split_whitespace()
+            .map(|word| format!(" {word}"))
+            .collect()
+    };
+    let number = allod_search::NumberSearch::parse(words)
+        .map(|number| (split(number.other_words()), number));
+    let words = split(words);
     let mut documents = Vec::from_iter(&listing.documents);
     if words.is_empty() || documents.is_empty() {
         return Ok(documents);
@@ -172,7 +178,16 @@ pub async fn search<'l>(
 
     let all = Arc::clone(listing);
     let found = with_index(api, move |index| {
-        find_documents(index, &all.documents, &words)
+        let mut found = find_documents(index, &all.documents, &words);
+        if let Some((other_words, number)) = &number {
+            let others = find_documents(index, &all.documents, other_words);
+            found.extend(
+                others
+                    .into_iter()
+                    .filter(|record| index.has_number(record, number)),
+            );
+        }
+        found
     })
     .await?;
     documents.retain(|listed| {

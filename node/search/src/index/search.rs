@@ -1,4 +1,4 @@
-//! Finds and ranks the fields that contain the search words.
+//! Finds and ranks the fields that contain the search words, or the number that they spell.
 
 use std::{cmp::Reverse, collections::BTreeMap};
 
@@ -8,6 +8,7 @@ use serde_json::Value as Json;
 use super::{
     Index,
     encoding::{EncodedRecord, Field, TEXT_MAX_BYTES, as_str},
+    numbers::NumberSearch,
     words::{MatchQuality, SearchWords},
 };
 
@@ -50,6 +51,52 @@ impl SearchHit {
     }
 }
 
+/// What somebody looks for.
+struct Wanted {
+    words: SearchWords,
+    number: Option<NumberSearch>,
+    /// The words beside that number, if there are any.
+    other_words: Option<SearchWords>,
+}
+
+impl Wanted {
+    fn parse(text: &str) -> Option<Self> {
+        let number = NumberSearch::parse(text);
+        let other_words = number
+            .as_ref()
+            .and_then(|number| SearchWords::parse(number.other_words(), usize::MAX));
+        Some(Self {
+            words: SearchWords::parse(text, usize::MAX)?,
+            number,
+            other_words,
+        })
+    }
+
+    /// A word that each matching text has. A number alone has none, since it has many spellings.
+    fn needle(&self) -> Option<&[u8]> {
+        match self.number {
+            Some(_) => self.other_words.as_ref().map(SearchWords::longest),
+            None => Some(self.words.longest()),
+        }
+    }
+
+    /// How well a searched text matches. The number counts as a whole word.
+    fn match_quality(&self, text: &[u8]) -> Option<MatchQuality> {
+        let has_number = self
+            .number
+            .as_ref()
+            .is_some_and(|number| number.is_in(as_str(text)));
+        if !has_number {
+            return self.words.match_quality(text);
+        }
+
+        match &self.other_words {
+            Some(words) => words.match_quality(text),
+            None => Some(MatchQuality::Whole),
+        }
+    }
+}
+
 /// A hit's position among the results. The smallest is the best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Rank {
@@ -72,9 +119,9 @@ struct BestHits<'a> {
 }
 
 impl<'a> BestHits<'a> {
-    /// Adds each field of a record that matches all `words`, and retains only the `limit` best
+    /// Adds each field of a record that has what is `wanted`, and retains only the `limit` best
     /// hits.
-    fn consider(&mut self, kind: &'a str, record: EncodedRecord<'a>, words: &SearchWords) {
+    fn consider(&mut self, kind: &'a str, record: EncodedRecord<'a>, wanted: &Wanted) {
         // Comparing words is the slow part, so it is skipped where even a perfect match would lose.
         if self
             .threshold
@@ -88,7 +135,7 @@ impl<'a> BestHits<'a> {
             if !self.beats_threshold(best_possible) {
                 continue;
             }
-            let Some(fit) = words.match_quality(field.search_text) else {
+            let Some(fit) = wanted.match_quality(field.search_text) else {
                 continue;
             };
             let rank = Rank {
@@ -128,10 +175,11 @@ impl<'a> BestHits<'a> {
 impl Index {
     /// Returns the `limit` best fields, of one kind or of any, in which each word of `text` begins
     /// a word. Matches of whole words come first. Among equally good matches, short texts come
-    /// before long ones, and dated records newest first.
+    /// before long ones, and dated records newest first. An amount or a phone number is also found
+    /// by the rule of [`NumberSearch`].
     #[must_use]
     pub fn search(&self, text: &str, kind: Option<&str>, limit: usize) -> Vec<SearchHit> {
-        let Some(words) = SearchWords::parse(text, usize::MAX) else {
+        let Some(wanted) = Wanted::parse(text) else {
             return Vec::new();
         };
 
@@ -142,10 +190,19 @@ impl Index {
             found_count: 0,
         };
         for (table_kind, table) in &self.tables {
-            if kind.is_none_or(|kind| kind == table_kind) {
-                table.pages.scan(words.longest(), |record| {
-                    best.consider(table_kind, record, &words)
-                });
+            if kind.is_some_and(|kind| kind != table_kind) {
+                continue;
+            }
+
+            match wanted.needle() {
+                Some(needle) => table
+                    .pages
+                    .scan(needle, |record| best.consider(table_kind, record, &wanted)),
+                None => {
+                    for record in table.pages.records() {
+                        best.consider(table_kind, record, &wanted);
+                    }
+                }
             }
         }
 
@@ -153,5 +210,14 @@ impl Index {
             .into_values()
             .map(|(kind, record, field)| SearchHit::new(kind, record, &field))
             .collect()
+    }
+
+    /// Whether an accepted value of the record `kind/id` has this number.
+    #[must_use]
+    pub fn has_number(&self, record: &str, number: &NumberSearch) -> bool {
+        self.find_record(record)
+            .into_iter()
+            .flat_map(EncodedRecord::accepted_fields)
+            .any(|field| number.is_in(as_str(field.text)))
     }
 }

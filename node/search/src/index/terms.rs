@@ -10,7 +10,7 @@ use super::{
 };
 
 /// The fewest digits that are taken for a phone number. Iceland's numbers have seven.
-const PHONE_DIGITS_MIN: usize = 7;
+pub(super) const PHONE_DIGITS_MIN: usize = 7;
 
 /// The words of a text, in the form in which they are compared.
 #[must_use]

@@ -64,6 +64,39 @@ fn words_are_found_by_their_beginning_without_accents_and_only_as_they_are_now()
 }
 
 #[test]
+fn an_amount_and_a_phone_number_are_found_however_they_are_written() {
+    let index = index_of(&[
+        ("transaction/rent", &[("amount", "-795.6")]),
+        ("transaction/sofa", &[("amount", "-1795.6")]),
+        ("note/1", &[("text", "Canapé : 1\u{202f}795,60\u{a0}€")]),
+        ("contact/1", &[("phone", "06 39 98 70 41")]),
+    ]);
+
+    for typed in ["795.60", "795,60", "\u{2212}€795.60", "795,60\u{a0}€"] {
+        assert_eq!(
+            paths(&index, typed),
+            ["transaction/rent/amount", "note/1/text"],
+            "{typed}"
+        );
+    }
+    for typed in ["€1,795.60", "1 795,60 €", "1795.6"] {
+        assert_eq!(
+            paths(&index, typed),
+            ["transaction/sofa/amount", "note/1/text"],
+            "{typed}"
+        );
+    }
+    assert_eq!(paths(&index, "canape 1795.60"), ["note/1/text"]);
+    for typed in ["0639987041", "+33 6 39 98 70 41", "06 39"] {
+        assert_eq!(paths(&index, typed), ["contact/1/phone"], "{typed}");
+    }
+
+    let number = NumberSearch::parse("795,60 €").unwrap();
+    assert!(index.has_number("transaction/rent", &number));
+    assert!(!index.has_number("transaction/sofa", &number));
+}
+
+#[test]
 fn a_word_is_found_wherever_it_lies_in_its_page_and_similar_bytes_are_not() {
     for padding in 0..32 {
         let text = format!("{} MOSKVA Москва \u{11}\u{12}", " ".repeat(padding));
