@@ -19,6 +19,8 @@ pub const SUMMED_RECORDS_MAX: u64 = 200_000;
 pub const FILE_STOPPED: &str = "node-file-stopped";
 /// The refusal of a file that contradicts known values.
 pub const IMPORT_CONTRADICTS: &str = "node-import-contradicts";
+/// The refusal of a file whose payments may be those of another. `same_payments` answers it.
+pub const IMPORT_MAY_REPEAT: &str = "node-import-may-repeat";
 /// How many skipped mails an answer lists.
 const SKIPPED_MAILS_MAX: usize = 20;
 
@@ -58,6 +60,9 @@ operations! {
         /// Takes a file that contradicts most known values, which else is refused. `yes` does so
         /// too
         replace: bool,
+        /// Whether payments that look like those of another file are the same ones. Without it, a
+        /// file that leaves this open is refused
+        same_payments: Option<bool>,
         /// Records and customer numbers that come in although a customer had them erased. `yes`
         /// does not do that
         allow: Vec<String>,
@@ -67,7 +72,7 @@ operations! {
     GET "/v1/imports" ListImports { limit: Option<usize>, after: Option<String> }
         -> Items<ImportJson>;
 
-    /// Takes an import back, except what was changed since. What others have is held back until the
+    /// Takes an import back, except what was changed or imported again since. What others have is held back until the
     /// request says `yes`.
     POST "/v1/imports/{id}/undo" UndoImport[id] {
         /// Also what others have.

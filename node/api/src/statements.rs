@@ -1,9 +1,21 @@
-//! How far the person's bank statements go.
+//! How far the person's bank statements go, and which payments they have twice.
+
+use crate::Items;
 
 operations! {
     /// The day up to which Allod knows what was paid. A collected statement counts only once it is
     /// accepted.
     GET "/v1/statements" ShowStatements -> StatementsJson;
+
+    /// The pairs of files that seem to have brought the same payments, which count twice so far.
+    GET "/v1/statements/duplicates" ListDuplicates -> Items<DuplicatesJson>;
+
+    /// Says whether two files have the same payments, and returns the pairs that are left. A yes
+    /// marks the copies in an import, which can be undone.
+    POST "/v1/statements/duplicates/{id}" AnswerDuplicates[id] {
+        /// They are the same payments, and count once.
+        same: bool,
+    } -> Items<DuplicatesJson>;
 }
 
 json_structs! {
@@ -17,6 +29,22 @@ json_structs! {
         bills_waiting: u64,
         /// A newer statement is needed, because a bill waits for one or an account is outdated.
         needed: bool,
+        /// How many pairs of files `/v1/statements/duplicates` lists.
+        duplicates?: Option<u64>,
+    }
+
+    /// The payments that two files seem to share.
+    #[derive(Clone)]
+    pub struct DuplicatesJson {
+        id: String,
+        /// The names of the two files.
+        files: Vec<String>,
+        count: u64,
+        /// The day of one of the payments. The next three describe it too.
+        date: String,
+        payee: String,
+        amount: String,
+        currency: String,
     }
 
     /// The statements of one account or card.

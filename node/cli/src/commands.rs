@@ -9,9 +9,9 @@ use allod_api::{
     AgreementJson, AppJson, AskJson, AskedJson, AuditJson, BackupsJson, BreachJson,
     ChangedWebhookJson, CheckoutJson, ChoiceJson, CodeJson, CollectedJson, CompanyJson,
     ComparedJson, ComputedAnswerJson, ContractJson, CorrectionJson, DeviceJson, DirectoryJson,
-    DoctorJson, DocumentJson, DoneJson, DownloadJson, EntryJson, FieldJson, ForgottenJson,
-    FoundJson, GaveBackJson, GiftJson, GrantJson, GrantedJson, ImportJson, ImportedJson,
-    InvitationJson, Items, KeyJson, ListedCustomerJson, LoginJson, MailAccountJson,
+    DoctorJson, DocumentJson, DoneJson, DownloadJson, DuplicatesJson, EntryJson, FieldJson,
+    ForgottenJson, FoundJson, GaveBackJson, GiftJson, GrantJson, GrantedJson, ImportJson,
+    ImportedJson, InvitationJson, Items, KeyJson, ListedCustomerJson, LoginJson, MailAccountJson,
     MailQuestionsJson, MailSyncedJson, MessageJson, MirrorJson, MirrorRemovedJson, OpenedJson,
     OwedJson, OwnDomainJson, OwnOfferJson, OwnRecipientJson, PaymentJson, PeerJson, ProtectionJson,
     QuoteRequestJson, QuoteRequestSentJson, ReachJson, ReceivedQuoteRequestJson, RecordJson,
@@ -332,6 +332,8 @@ commands! {
         Payments(payments::PaymentsArgs) => payments::payments,
             HelpNotes::items::<PaymentJson>()
                 .example("allod spending payments --category groceries --since 30d");
+        Duplicates(insights::duplicates::DuplicatesArgs) => insights::duplicates::duplicates,
+            HelpNotes::items::<DuplicatesJson>();
     }
 }
 

@@ -1,6 +1,7 @@
 //! The commands `import`, `data search`, `data query`, `spending` and `contract`.
 
 pub mod contract;
+pub mod duplicates;
 
 use std::{collections::HashMap, num::NonZeroUsize};
 
@@ -252,7 +253,12 @@ async fn print_statements_end(session: &Session) -> CliResult {
     print(&format!(
         "{}.",
         translate(describe_end(locale(), &statements))
-    ))
+    ))?;
+
+    if statements.duplicates.is_some() {
+        print_message("duplicates-next")?;
+    }
+    Ok(())
 }
 
 /// Prints where the sums are guessed or incomplete. `skipped` counts the records that are in no

@@ -206,7 +206,12 @@ fn print_statements(today: &TodayJson) -> CliResult<bool> {
     if statements.needed {
         print_message("statements-import-next")?;
     }
-    Ok(is_end_shown || statements.needed || !today.collected_statements.is_empty())
+    if statements.duplicates.is_some() {
+        print_message("duplicates-next")?;
+    }
+
+    let has_question = statements.duplicates.is_some() || !today.collected_statements.is_empty();
+    Ok(is_end_shown || statements.needed || has_question)
 }
 
 /// Says why automatic backups fail. Returns whether they do.

@@ -334,6 +334,9 @@ allod_protocol::refusals! {
     /// A file would replace `changed` of the `known` values of a field, such as `now` by `then`.
     ImportContradicts { changed: Number, known: Number, field: Text, now: Text, then: Text }
         = "node-import-contradicts", Conflict;
+    /// `count` payments of a file may be those that `file` has brought. The rest describes one.
+    ImportMayRepeat { count: Number, file: Text, day: Text, payee: Text, amount: Text }
+        = "node-import-may-repeat", Conflict;
     /// Reading a file was aborted. `cause` names an [`allod_platform::sandbox::Stopped`], and
     /// `file` may be empty.
     FileStopped { file: Text, cause: Text } = "node-file-stopped", Invalid;

@@ -22,6 +22,7 @@ use crate::{
     movement::{Movement, Movements, Role},
     offer::HourRange,
     owner::Owner,
+    pairing::duplicates::visit_originals,
     payee::{self, boilerplate::Boilerplates, means::MeansByPayee},
     payment::Payment,
     readings::{self, MeterReading, Usage},
@@ -336,7 +337,7 @@ fn read_movements(
 
     let mut read = |boilerplates: Boilerplates| {
         let mut movements = Movements::new(boilerplates);
-        visit_records("transaction", &mut |row| {
+        visit_originals(visit_records, &mut |row| {
             // A company lists payments in a gift, or in its answer to a rights request.
             let company = if row.is_given() {
                 Some(row.source.strip_prefix(SOURCE_PREFIX).unwrap_or_default())

@@ -7,6 +7,7 @@
 //!
 //! - [`payee`] finds out from a bank's label who was paid.
 //! - [`sums`] adds payments up, and [`contracts`] finds those that recur.
+//! - [`pairing`] finds the payments that two files of one account share.
 //! - [`coverage`] says how far the statements of each account go.
 //! - [`readings`] sums meter readings by day, and [`tariff`] prices an [`offer`] with them.
 //! - [`computed`] rounds all this to answers that can be shared, such as a yearly consumption.
@@ -26,6 +27,7 @@ mod label_cache;
 mod movement;
 pub mod offer;
 mod owner;
+pub mod pairing;
 pub mod payee;
 mod payment;
 pub mod readings;

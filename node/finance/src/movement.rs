@@ -8,7 +8,7 @@ use std::{
 
 use allod_api::Means;
 use allod_text::{subfields, vocabulary::Direction};
-use jiff::tz::TimeZone;
+use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
 use super::{
@@ -208,6 +208,22 @@ impl AccountNumbers {
     }
 }
 
+/// The day on which a row was booked, or else its value date.
+pub(super) fn day_of(row: &Row, zone: &TimeZone) -> Option<Date> {
+    ["date", "at", "value_date"]
+        .iter()
+        .find_map(|field| parse_day(row.short_text(field), zone))
+}
+
+/// A currency's code in capitals, also if it is written as a sign that only it has.
+pub(super) fn normalise_currency(text: &str) -> String {
+    match text.trim() {
+        "€" => "EUR".to_owned(),
+        "£" => "GBP".to_owned(),
+        code => code.to_uppercase(),
+    }
+}
+
 fn is_cash_or_fee(category: &str) -> bool {
     matches!(category, "cash" | "bank")
 }
@@ -271,9 +287,7 @@ impl Movements {
         zone: &TimeZone,
     ) -> Option<()> {
         let signed = parse_amount(row.short_text("amount")).filter(|amount| !amount.is_zero())?;
-        let day = ["date", "at", "value_date"]
-            .iter()
-            .find_map(|field| parse_day(row.short_text(field), zone))?;
+        let day = day_of(row, zone)?;
         let currency = self.intern_currency(row.short_text("currency"), company.is_some())?;
 
         // Where the owner's country is unknown, a sort code shows a British account.
@@ -324,12 +338,7 @@ impl Movements {
     /// Returns the shared code of a currency. If there are too many already, counts the row as
     /// skipped and returns `None`.
     fn intern_currency(&mut self, text: &str, is_from_company: bool) -> Option<Arc<str>> {
-        let currency = match text.trim() {
-            "€" => "EUR".to_owned(),
-            "£" => "GBP".to_owned(),
-            code => code.to_uppercase(),
-        };
-
+        let currency = normalise_currency(text);
         let known = &mut self.currencies[usize::from(is_from_company)];
         if let Some(shared) = known.iter().find(|known| ***known == *currency) {
             return Some(Arc::clone(shared));

@@ -8,11 +8,12 @@ mod contradictions;
 pub mod number;
 mod originals;
 mod own_card;
+mod pairing;
 mod table_maps;
 mod unknown_customers;
 mod writing;
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, sync::Arc};
 
 use allod_api::{
     DOCUMENT_KIND, ImportFile, ImportJson, ImportedJson, Items, ListImports, STORED_FILE_MAX_BYTES,
@@ -45,14 +46,15 @@ use allod_protocol::{
         path::{FieldName, Kind, Selector},
         refusal::Refusal,
     },
-    operations::import::ListImports as ListImportsTask,
+    operations::import::{ListImports as ListImportsTask, Survey},
     sharing::summary::Summary,
     step::command::{self, Consent, FieldView, GrantState, ImportOrigin, Mode},
 };
 
 use self::writing::append_held_back;
 pub use self::{
-    contradictions::find_contradiction, originals::is_other_document, writing::ImportWriter,
+    contradictions::find_contradiction, originals::is_other_document, pairing::Pairing,
+    writing::ImportWriter,
 };
 use super::{health, mailed::MailImports};
 
@@ -92,6 +94,7 @@ fn skipped_json(skipped: Skipped) -> SkippedJson {
 /// - `me` says that one card in the file is the person's own.
 /// - `yes` allows changes to lent and typed values. It and `replace` both accept a file that
 ///   contradicts the stored values.
+/// - `same_payments` answers whether doubtful payments are those of another file.
 /// - `ask`, `ask_number` and `ask_me` may return a question about the file instead of importing it.
 ///
 /// A file from the originals of an Allod export is stored without being parsed.
@@ -205,6 +208,15 @@ async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply
     } else {
         None
     };
+    if from.is_none() && format != Format::Allod {
+        let pairing = Pairing {
+            file: writer.name.clone(),
+            are_same: request.same_payments,
+            is_read_anew: has_map,
+            is_collected: false,
+        };
+        records = pairing.apply(&api, records).await??;
+    }
     if !yes && !request.replace {
         reject_contradictions(&api, format, &records, table.as_ref()).await?;
     }
@@ -476,24 +488,25 @@ async fn undo(api: Api, request: UndoImport) -> Reply<UndoneJson> {
 /// removes the files, labels and table maps that only this import needed. Without `consent`,
 /// changes to lent values are held back.
 pub async fn undo_import(api: &Api, id: String, consent: Consent) -> Reply<UndoneJson> {
-    let mut total = api
-        .output(command::UndoImport {
-            import: id,
+    let mut survey = Survey::new(id.clone());
+    while !survey.is_done() {
+        survey = api.output(survey).await?;
+    }
+    let later = Arc::new(survey.finish());
+    let undo_page = |import, after| {
+        api.output(command::UndoImport {
+            import,
             consent,
-            after: None,
+            after,
+            later: Arc::clone(&later),
         })
-        .await?;
+    };
+    let mut total = undo_page(id, None).await?;
 
     // A new import could make the short id ambiguous between two pages.
     let import = total.import.import.to_full_string();
     while total.next.is_some() {
-        let page = api
-            .output(command::UndoImport {
-                import: import.clone(),
-                consent,
-                after: total.next,
-            })
-            .await?;
+        let page = undo_page(import.clone(), total.next.take()).await?;
         total.removed += page.removed;
         total.restored += page.restored;
         total.kept += page.kept;

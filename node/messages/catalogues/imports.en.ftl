@@ -236,11 +236,19 @@ table-readings = { $what }{ $guesses ->
  }
 node-import-contradicts = Nothing was imported: this file disagrees with { $changed } of the { $known } values of “{ $field }” that Allod already has for the same records. For example, { $now } would become { $then }.
     .try = check that it’s the right file; to replace those values, use the same command with --yes
+node-import-may-repeat = This file wasn’t imported yet: { $count ->
+    [one] one of its payments looks like one from { $file }:
+   *[other] { $count } of its payments look like those from { $file }, such as
+ } { $payee }, { $amount } on { $day }.
+    .try = if they’re the same payments, use the same command with --same-payments true; if not, with --same-payments false
 import-own-ask = Is this your own export?
 import-own-lead = Say yes only if you made this file. It can then set your details, rules and terms, and mark bills as paid.
 import-own-yes = Yes, it’s mine
 import-own-no = No, leave those out
 import-replace-ask = Replace them with the values in this file?
+import-same-ask = Are they the same payments, from the same account?
+import-same-yes = Same payments, count them once
+import-same-no = Different payments, count both
 import-things = { $count } { $kind ->
     [company] { $count ->
         [one] company
@@ -418,8 +426,8 @@ import-restored = { $count } { $count ->
    *[other] records are back to how they were.
  }
 import-kept = { $count } { $count ->
-    [one] record was kept because it has changed since the import.
-   *[other] records were kept because they have changed since the import.
+    [one] record was kept because it has changed since, or another import has it too.
+   *[other] records were kept because they have changed since, or another import has them too.
  }
 import-mailed = { $what ->
     [bills] bills from your email account
@@ -659,6 +667,7 @@ help-import-dry-run = Show what would happen without saving anything
 help-import-strict = Exit with code 1 if something was left out or held back
 help-import-undo = Undo an import, except for what has changed since; allod import list lists the ids
 help-import-yes = Also change details that you typed or lend, and replace values that the file contradicts
+help-import-same-payments = Whether payments that look like those of another file are the same ones
 help-import-more = Importing a file again changes nothing. Allod asks before it changes anything that you typed or lend. Without a terminal, it leaves those details as they are and lists them in held_back. Add --yes to change them.
 help-import-list = List the files you’ve imported, newest first
 help-import-format = Read it in this format, such as csv or ofx [default: detect it]

@@ -233,11 +233,19 @@ table-readings = { $what }{ $guesses ->
  }
 node-import-contradicts = Rien n’a été importé : ce fichier contredit { $changed } des { $known } valeurs « { $field } » qu’Allod a déjà pour les mêmes fiches. Par exemple, { $now } deviendrait { $then }.
     .try = vérifiez que c’est le bon fichier ; pour remplacer ces valeurs, la même commande avec --yes
+node-import-may-repeat = Ce fichier n’est pas encore importé : { $count ->
+    [one] un de ses paiements ressemble à un paiement de { $file } :
+   *[other] { $count } de ses paiements ressemblent à ceux de { $file }, par exemple
+ } { $payee }, { $amount } le { $day }.
+    .try = si ce sont les mêmes paiements, relancez la commande avec --same-payments true ; sinon, avec --same-payments false
 import-own-ask = Cet export vient-il de vous ?
 import-own-lead = Ne dites oui que si vous avez créé ce fichier. Il pourra alors définir vos informations, vos règles et vos conditions, et marquer des factures comme payées.
 import-own-yes = Oui, c’est le mien
 import-own-no = Non, ne pas les reprendre
 import-replace-ask = Les remplacer par les valeurs de ce fichier ?
+import-same-ask = S’agit-il des mêmes paiements, sur le même compte ?
+import-same-yes = Ce sont les mêmes, ne les compter qu’une fois
+import-same-no = Ce sont d’autres paiements, tout compter
 import-things = { $count } { $kind ->
     [company] { $count ->
         [one] entreprise
@@ -415,8 +423,8 @@ import-restored = { $count } { $count ->
    *[other] fiches sont de nouveau comme avant.
  }
 import-kept = { $count } { $count ->
-    [one] fiche reste, parce qu’elle a changé depuis.
-   *[other] fiches restent, parce qu’elles ont changé depuis.
+    [one] fiche reste, parce qu’elle a changé depuis ou qu’un autre import la contient aussi.
+   *[other] fiches restent, parce qu’elles ont changé depuis ou qu’un autre import les contient aussi.
  }
 import-mailed = { $what ->
     [bills] factures de votre boîte mail
@@ -657,6 +665,7 @@ help-import-dry-run = Montrer ce qui se passerait, sans rien enregistrer
 help-import-strict = Sortir avec le code 1 si quelque chose a été laissé de côté ou retenu
 help-import-undo = Annuler un import, sauf ce qui a changé depuis ; allod import list donne les identifiants
 help-import-yes = Changer aussi les informations saisies ou prêtées, et remplacer les valeurs que le fichier contredit
+help-import-same-payments = Indiquer si les paiements qui ressemblent à ceux d’un autre fichier sont les mêmes
 help-import-more = Importer de nouveau un fichier ne crée pas de doublons. Allod demande votre accord avant de modifier une information saisie ou prêtée. Sans terminal, il la laisse telle quelle et la signale dans held_back. Ajoutez --yes pour la modifier.
 help-import-list = Lister les fichiers importés, du plus récent au plus ancien
 help-import-format = Le lire dans ce format, par exemple csv ou ofx [par défaut : détection automatique]

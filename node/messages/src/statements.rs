@@ -1,9 +1,13 @@
 //! Says how far the person's bank statements go.
 
-use allod_api::{StatementAccountJson, StatementsJson};
+use allod_api::{DuplicatesJson, StatementAccountJson, StatementsJson};
 use itertools::Itertools;
 
-use crate::{Message, insights::figures::parse_day, locale::Locale};
+use crate::{
+    Message,
+    insights::figures::{parse_day, parse_number},
+    locale::Locale,
+};
 
 /// How many accounts a line names.
 const NAMED_MAX: usize = 4;
@@ -33,4 +37,18 @@ pub fn describe_end(locale: &Locale, statements: &StatementsJson) -> Message {
         .take(NAMED_MAX)
         .map(|account| format!("{} ({})", day_of(account), account.name));
     msg!("statements-ends", days = days.join(", "))
+}
+
+/// Names two files that seem to share payments, with one of those.
+pub fn describe_duplicates(locale: &Locale, duplicates: &DuplicatesJson) -> Message {
+    let file = |index: usize| duplicates.files.get(index).map_or("", String::as_str);
+    msg!(
+        "duplicates-shared",
+        count = duplicates.count,
+        one = file(0),
+        other = file(1),
+        payee = &duplicates.payee,
+        amount = locale.money(parse_number(&duplicates.amount), &duplicates.currency),
+        day = locale.date_text(parse_day(&duplicates.date))
+    )
 }

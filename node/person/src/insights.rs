@@ -1,6 +1,7 @@
 //! Sums of what the person spent and used, contracts, and SQL queries.
 
 pub(crate) mod contracts;
+pub mod duplicates;
 mod health;
 mod names;
 pub mod routes;

@@ -188,7 +188,11 @@ impl EngineState {
                 import,
                 consent,
                 after,
-            } => command::UndoImport::box_output(self.undo_import(tx, &import, consent, after)?),
+                later,
+            } => {
+                let undone = self.undo_import(tx, &import, consent, after.as_ref(), &later)?;
+                command::UndoImport::box_output(undone)
+            }
             AnyCommand::Get {
                 paths, from: None, ..
             } => command::Get::box_output(read_own_fields(tx, &paths)?),

@@ -26,7 +26,7 @@ use holders::{FieldIs, Holders};
 use matching::{MatchContext, MatchedRecord};
 pub use plan::{Plan, TagItems};
 use undo::{FieldChange, ImportRow, RecordUndo};
-pub use undo::{ListImports, Undone, undo};
+pub use undo::{ListImports, Survey, Undone, undo};
 
 use crate::{
     model::{
@@ -400,7 +400,8 @@ impl Import {
         Ok(writing)
     }
 
-    /// Stores a record, and notes how to undo its changes.
+    /// Stores a record, and notes how to undo its changes, or that the person brought it again. A
+    /// collected folder often holds the very file that they imported, so that does not count.
     fn finish_writing(
         &mut self,
         tx: &mut Tx<'_>,
@@ -408,7 +409,8 @@ impl Import {
         tag: [u8; 16],
         changes: FieldChanges,
     ) -> StepResult<()> {
-        if changes.is_changed {
+        let is_brought_again = !writing.is_new && self.origin == ImportOrigin::Chosen;
+        if changes.is_changed || is_brought_again {
             self.undo_log.push(RecordUndo {
                 kind: tx.kind_tag(&writing.record.kind),
                 record: tag,
@@ -444,7 +446,7 @@ impl Import {
         let mut changes = FieldChanges::default();
         for FieldGroup { id: group, fields } in groups {
             let missing_here = missing.remove(&group).unwrap_or_default();
-            let new_values = self.select_new_values(tx, writing, fields)?;
+            let new_values = self.select_new_values(tx, writing, fields, &mut changes)?;
 
             // A changed address must not keep parts of the old one.
             let replaces_value = new_values
@@ -476,6 +478,7 @@ impl Import {
         tx: &Tx<'_>,
         writing: &mut RecordEditor<'_>,
         fields: Vec<(FieldName, Value)>,
+        changes: &mut FieldChanges,
     ) -> StepResult<Vec<(FieldName, Value)>> {
         let mut new_values = Vec::new();
         for (name, value) in fields {
@@ -492,6 +495,9 @@ impl Import {
             }
 
             if was_imported {
+                if writing.has_changed(&name) {
+                    changes.fields.push(FieldChange::repetition(tx, &name));
+                }
                 continue;
             }
             if writing.has_value(tx, &name, &value)? {
@@ -855,6 +861,15 @@ impl RecordEditor<'_> {
             }
             _ => Ok(false),
         }
+    }
+
+    /// Whether the field was written later than another of the record.
+    fn has_changed(&self, name: &FieldName) -> bool {
+        let Ok(index) = self.search(name) else {
+            return false;
+        };
+        let fields = &self.row.fields;
+        fields.iter().any(|other| other.at < fields[index].at)
     }
 
     /// Records that the file has a value that the record already had, for example because the user

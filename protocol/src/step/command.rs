@@ -9,7 +9,7 @@
 //! peers are named by petname, and ids by any unambiguous beginning. The engine resolves those,
 //! since it alone knows what exists. An answer holds values only where a person asked for them.
 
-use std::{fmt::Debug, time::Duration};
+use std::{fmt::Debug, sync::Arc, time::Duration};
 
 use crate::{
     model::{
@@ -27,6 +27,7 @@ use crate::{
     },
     step::{
         shared::ChangedNames,
+        table::Key,
         task::{AnyTask, Rider, Task},
     },
     wire::{card::CardAddress, post::SignedOffer},
@@ -443,7 +444,9 @@ commands! {
         /// Whether lent fields may change.
         consent: Consent,
         /// The page that was undone last.
-        after: Option<u32>,
+        after: Option<Key>,
+        /// What other imports have brought since, which stays.
+        later: Arc<LaterImports>,
     } -> UndoneView;
     /// Reads our own fields, or those that a peer lends.
     Get {

@@ -574,6 +574,11 @@ keys! {
     import_page(id: ImportId, page: u32) =
         ImportPages[id.as_bytes(), &(u32::MAX - page).to_be_bytes()];
     import_pages_of(id: ImportId) = ImportPages[id.as_bytes()];
+    /// A page that an earlier import, which was undone, has left to this one. Such pages sort after
+    /// its own, and newest first.
+    inherited_page(id: ImportId, at_millis: u64, unique: ImportId) =
+        ImportPages[id.as_bytes(), &[0xff; 5], &(!at_millis).to_be_bytes(), unique.as_bytes()];
+    inherited_pages_of(id: ImportId) = ImportPages[id.as_bytes(), &[0xff; 5]];
     record_subject(record: [u8; 16]) = RecordSubjects[&record];
     /// All records about a peer.
     records_about(peer: RelationshipId) = RecordsBySubject[peer.as_bytes()];

@@ -111,11 +111,12 @@ pub fn json(bytes: &[u8]) {
     }
 }
 
-/// Invoices in XML, and the text of a PDF. The PDF parser itself is known to fail, which is why it
+/// Invoices in XML, signed or not, and the text or a code of a PDF. The PDF parser itself is known to fail, which is why it
 /// runs in a sandbox.
 pub fn document(bytes: &[u8]) {
     if !bytes.windows(4).any(|four| four == b"%PDF") {
         imported(bytes, Some(Format::Cii), "bill.xml", "document");
+        imported(bytes, None, "bill.xml.p7m", "document");
     }
     let guess = import::document::guess(&String::from_utf8_lossy(bytes));
     assert!(!guess.is_exact, "a guess passes for exact");

@@ -11,8 +11,8 @@ use std::{
 };
 
 use allod_api::{
-    FILE_STOPPED, IMPORT_CONTRADICTS, ImportFile, ImportedFileJson, ImportedFileState,
-    ImportedJson, Request,
+    FILE_STOPPED, IMPORT_CONTRADICTS, IMPORT_MAY_REPEAT, ImportFile, ImportedFileJson,
+    ImportedFileState, ImportedJson, Request,
     file_format::Format,
     table::{Topic, Understood},
 };
@@ -55,9 +55,8 @@ const LEFT_OUT_SHOWN: u64 = 20;
 pub struct ImportBatch<'c> {
     session: &'c Session,
     args: &'c ImportArgs,
-    /// The files with held-back values, by position and name, each with the map that the person
-    /// confirmed.
-    held_back: BTreeMap<(usize, String), Option<String>>,
+    /// The files with held-back values, by position and name, each with the person's answers.
+    held_back: BTreeMap<(usize, String), Answers>,
 }
 
 /// The result of importing all files.
@@ -86,13 +85,20 @@ enum Attempt<'m> {
     First,
     /// To see how this map reads it.
     Preview(&'m str),
-    /// With the person's answers: the map that was confirmed, whether what others have may change,
-    /// and whether known values may be replaced.
-    Answered {
-        map: Option<&'m str>,
-        yes: bool,
-        replace: bool,
-    },
+    /// With the person's answers.
+    Answered(&'m Answers),
+}
+
+/// What the person has said about one file.
+#[derive(Clone, Default)]
+struct Answers {
+    /// The map that was confirmed.
+    map: Option<String>,
+    /// Whether what others have may change.
+    yes: bool,
+    /// Whether known values may be replaced.
+    replace: bool,
+    same_payments: Option<bool>,
 }
 
 impl<'c> ImportBatch<'c> {
@@ -235,8 +241,8 @@ impl<'c> ImportBatch<'c> {
         }
 
         let needs_answers = table.is_some_and(|table| self.is_worth_asking(file, table));
-        let is_fatal =
-            file.is_named || self.args.strict || needs_answers || failure.id == IMPORT_CONTRADICTS;
+        let is_question = [IMPORT_CONTRADICTS, IMPORT_MAY_REPEAT].contains(&&*failure.id);
+        let is_fatal = file.is_named || self.args.strict || needs_answers || is_question;
         if is_fatal {
             failures.first_fatal.get_or_insert(failure.into());
         } else if failure.id == UNSURE {
@@ -252,13 +258,12 @@ impl<'c> ImportBatch<'c> {
             let Some(file) = files.next().await? else {
                 break;
             };
-            if let Some(map) = self.held_back.get(&(index, file.name.clone())) {
-                let attempt = Attempt::Answered {
-                    map: map.as_deref(),
+            if let Some(given) = self.held_back.get(&(index, file.name.clone())) {
+                let agreed = Answers {
                     yes: true,
-                    replace: false,
+                    ..given.clone()
                 };
-                answers.push(self.send(&file, attempt, import).await?);
+                answers.push(self.send(&file, Attempt::Answered(&agreed), import).await?);
             }
         }
         Ok(answers)
@@ -277,7 +282,10 @@ impl<'c> ImportBatch<'c> {
         file: &InputFile,
         import: Option<&str>,
     ) -> CliResult<ImportedJson> {
-        let mut map = None;
+        let mut given = Answers {
+            yes: self.args.yes,
+            ..Answers::default()
+        };
         let mut answer = self.send(file, Attempt::First, import).await;
         let table = answer.as_ref().err().and_then(table_map::table_from_error);
         match table.filter(|table| self.is_worth_asking(file, table)) {
@@ -289,14 +297,8 @@ impl<'c> ImportBatch<'c> {
                 };
                 eprint_message(msg!(id, file = &file.name));
                 let preview = async |map: String| self.preview_with_map(file, map).await;
-                map = Some(table_map::ask_for_map(table, preview).await?);
-
-                let attempt = Attempt::Answered {
-                    map: map.as_deref(),
-                    yes: self.args.yes,
-                    replace: false,
-                };
-                answer = self.send(file, attempt, import).await;
+                given.map = Some(table_map::ask_for_map(table, preview).await?);
+                answer = self.send(file, Attempt::Answered(&given), import).await;
 
                 // The person has just seen the rows.
                 if !is_json()
@@ -309,27 +311,21 @@ impl<'c> ImportBatch<'c> {
             _ => {}
         }
 
-        if let Err(CliError::Failed(failure)) = &answer
-            && failure.id == IMPORT_CONTRADICTS
-            && prompt::has_terminal()
-        {
-            let (problem, _) = failure.message_and_hint(lang());
-            eprint_line_unless_json(&problem);
+        if print_if_question(&answer, IMPORT_MAY_REPEAT) {
+            given.same_payments = Some(prompt::ask_yes_no("import-same-ask").await?);
+            answer = self.send(file, Attempt::Answered(&given), import).await;
+        }
+        if print_if_question(&answer, IMPORT_CONTRADICTS) {
             if !prompt::ask_yes_no("import-replace-ask").await? {
                 return Err(CliError::failed(Code::Declined, "cli-not-confirmed"));
             }
-
-            let attempt = Attempt::Answered {
-                map: map.as_deref(),
-                yes: false,
-                replace: true,
-            };
-            answer = self.send(file, attempt, import).await;
+            given.replace = true;
+            answer = self.send(file, Attempt::Answered(&given), import).await;
         }
 
         let answer = answer?;
         if !answer.held_back.is_empty() {
-            self.held_back.insert((index, file.name.clone()), map);
+            self.held_back.insert((index, file.name.clone()), given);
         }
         Ok(answer)
     }
@@ -359,6 +355,7 @@ impl<'c> ImportBatch<'c> {
             dry_run: args.dry_run,
             me: args.me,
             allow: args.allow.clone(),
+            same_payments: args.same_payments,
             ..ImportFile::new()
         };
         let confirmed_map = match sending {
@@ -372,10 +369,11 @@ impl<'c> ImportBatch<'c> {
                 request.dry_run = true;
                 Some(map)
             }
-            Attempt::Answered { map, yes, replace } => {
-                request.yes = yes;
-                request.replace = replace;
-                map
+            Attempt::Answered(given) => {
+                request.yes = given.yes;
+                request.replace = given.replace;
+                request.same_payments = given.same_payments.or(args.same_payments);
+                given.map.as_deref()
             }
         };
         let map_from_file = args
@@ -459,6 +457,19 @@ impl<'c> ImportBatch<'c> {
     }
 }
 
+/// Prints the refusal with this id if it is the answer, and a terminal can ask about it. Returns
+/// whether that is so.
+fn print_if_question(answer: &CliResult<ImportedJson>, id: &str) -> bool {
+    match answer {
+        Err(CliError::Failed(failure)) if failure.id == id && prompt::has_terminal() => {
+            let (problem, _) = failure.message_and_hint(lang());
+            eprint_line_unless_json(&problem);
+            true
+        }
+        _ => false,
+    }
+}
+
 /// The state to report for a file that was not imported. A picture is recognised, though not read.
 fn unread_state(file: &InputFile) -> ImportedFileState {
     match file.content {
@@ -516,6 +527,8 @@ pub struct ImportArgs {
     pub number: Option<String>,
     #[arg(long, value_name = "NAME", conflicts_with = "undo")]
     pub allow: Vec<String>,
+    #[arg(long, value_name = "BOOL", conflicts_with = "undo")]
+    pub same_payments: Option<bool>,
     #[arg(long, conflicts_with = "undo")]
     pub how: bool,
     #[arg(long)]

@@ -225,12 +225,14 @@ pub fn record_path_for(fingerprint: &str) -> RecordPath {
         .expect("hex digits are an id")
 }
 
-/// Guesses a bill's values from a text whose columns are separated by tabs. Tests and fuzzers reach
-/// the guessing rules through this function.
+/// Guesses a bill's values from a text whose columns are separated by tabs, or that is a payment's
+/// QR code. Tests and fuzzers reach the guessing rules through this function.
 #[must_use]
 pub fn guess(text: &str) -> DocumentContent {
     let rows = rows::from_text(text);
-    read_prose(&rows, &PaymentPart::find_printed(&rows)).sanitised()
+    let mut parts = PaymentPart::find_printed(&rows);
+    parts.extend(PaymentPart::from_code(text));
+    read_prose(&rows, &parts).sanitised()
 }
 
 /// Reads a document that has no XML from its rows and its payment `parts`.

@@ -140,9 +140,13 @@ pub(super) async fn link_to_customers(
 async fn find_contacts(api: &Api, numbers: &[String]) -> Reply<HashMap<String, RecordPath>> {
     let in_file = numbers.iter().counts();
     let stored = with_index(api, |index| index.contact_numbers()).await?;
+    // A stored number may have the apostrophe by which a spreadsheet kept it a text.
+    let stored = stored
+        .into_iter()
+        .map(|(number, path)| (number.trim_matches('\'').to_owned(), path));
 
     let mut known = HashMap::new();
-    for (number, paths) in stored.into_iter().into_group_map() {
+    for (number, paths) in stored.into_group_map() {
         if let ([path], Some(1)) = (&paths[..], in_file.get(&number)) {
             known.insert(number, parse_record_path(path)?);
         }

@@ -11,8 +11,8 @@ mod undo;
 use std::{mem, sync::Mutex};
 
 use allod_api::{
-    IMPORT_CONTRADICTS, ImportFile, ImportJson, ImportedJson, ListImports, ListRights,
-    RequestDirection, RightWord, file_format::PhotoFormat, table::Understood,
+    IMPORT_CONTRADICTS, IMPORT_MAY_REPEAT, ImportFile, ImportJson, ImportedJson, ListImports,
+    ListRights, RequestDirection, RightWord, file_format::PhotoFormat, table::Understood,
 };
 use allod_client::{Body, ClientError};
 use allod_formats::{export::is_original, import::Member};
@@ -103,6 +103,8 @@ struct Outcome {
     original: Option<(Bytes, ImportFile)>,
     /// The same, if it contradicts known values and waits for a yes.
     contradicting: Option<(Bytes, ImportFile)>,
+    /// The same, if its payments may be those of another file.
+    repeating: Option<(Bytes, ImportFile)>,
     /// The same, if it has rows that a customer had erased.
     with_erased: Option<(Bytes, ImportFile)>,
     /// The address of the form that adds it as a bill, if it is a photo or a PDF that showed none.
@@ -127,6 +129,7 @@ impl Outcome {
             export: None,
             original: None,
             contradicting: None,
+            repeating: None,
             with_erased: None,
             bill_form: None,
         }
@@ -139,15 +142,23 @@ impl Outcome {
 
     /// Whether it is a file of an archive that Allod can't read.
     const fn is_passed_over(&self) -> bool {
-        self.is_packed && self.read.is_err() && !self.waits() && self.contradicting.is_none()
+        let is_question = self.waits() || self.contradicting.is_some() || self.repeating.is_some();
+        self.is_packed && self.read.is_err() && !is_question
     }
 }
 
-/// Loads the latest imports of files that have added or changed something.
+/// Loads the latest imports of files, except those that only repeated the files of another.
 async fn load_file_imports(context: &PageContext) -> Result<Vec<ImportJson>, PageError> {
     let request = ListImports::new().limit(IMPORTS_SHOWN);
     let mut imports = context.list_first_page(request).await?;
-    imports.retain(|import| import.new + import.changed > 0 && import.from_mail_account.is_none());
+    imports.retain(|import| import.from_mail_account.is_none());
+
+    let has_written = |import: &ImportJson| import.new + import.changed > 0;
+    let writers = imports.iter().filter(|import| has_written(import));
+    let written: Vec<String> = writers.flat_map(|import| import.files.clone()).collect();
+    imports.retain(|import| {
+        has_written(import) || import.files.iter().any(|file| !written.contains(file))
+    });
     Ok(imports)
 }
 
@@ -383,9 +394,12 @@ async fn send(
             .boxed_unsync(),
     );
     let answer = context.client.upload(request.clone(), body).await;
-    let contradicts =
-        matches!(&answer, Err(ClientError::Rejected(error)) if error.id == IMPORT_CONTRADICTS);
-    let contradicting = contradicts.then(|| (bytes.clone(), request.clone()));
+    let keep_if_refused = |id: &str| {
+        let is_refused = matches!(&answer, Err(ClientError::Rejected(error)) if error.id == id);
+        is_refused.then(|| (bytes.clone(), request.clone()))
+    };
+    let contradicting = keep_if_refused(IMPORT_CONTRADICTS);
+    let repeating = keep_if_refused(IMPORT_MAY_REPEAT);
     let is_early = answer.is_err() && is_original(&name);
     let original = is_early.then(|| (bytes.clone(), request.clone()));
     let mut skipped = answer.iter().flat_map(|answer| &answer.skipped);
@@ -410,13 +424,14 @@ async fn send(
         table,
         original,
         contradicting,
+        repeating,
         with_erased,
         ..Outcome::new(name, read)
     })
 }
 
-/// Imports a file again: although it contradicts known values, or with the erased row that `allow`
-/// names. The form names the file, since another tab may have uploaded others.
+/// Imports a file again: although it contradicts known values, with the answer `same` about its
+/// payments, or with the erased row that `allow` names. The form names the file, since another tab may have uploaded others.
 async fn replace(context: PageContext, place: String, sent: FormData) -> PageResult {
     let outcomes = last_outcomes(&context);
     let place = place.parse().unwrap_or(usize::MAX);
@@ -431,6 +446,10 @@ async fn replace(context: PageContext, place: String, sent: FormData) -> PageRes
         let allowed = sent.values("allow");
         let with_erased = outcome.with_erased;
         with_erased.map(|(bytes, request)| (bytes, request.allow(allowed)))
+    } else if sent.has("same") {
+        let are_same = sent.value("same") == "yes";
+        let repeating = outcome.repeating;
+        repeating.map(|(bytes, request)| (bytes, request.same_payments(are_same)))
     } else {
         let contradicting = outcome.contradicting;
         contradicting.map(|(bytes, request)| (bytes, request.replace(true)))

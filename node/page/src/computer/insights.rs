@@ -6,6 +6,7 @@ pub(crate) mod chart;
 mod contract_form;
 pub(crate) mod contracts;
 pub(crate) mod detected_contracts;
+mod duplicates;
 mod energy;
 mod health;
 pub(crate) mod news;
@@ -34,6 +35,11 @@ pub fn routes() -> Routes {
             contracts::EDIT_PATH,
             contract_form::show,
             contract_form::save,
+        )
+        .get_post(
+            statements::DUPLICATES_PATH,
+            duplicates::show,
+            duplicates::answer,
         )
         .get(ENERGY_PATH, energy::show)
         .get(HEALTH_PATH, health::show)

@@ -1,15 +1,16 @@
-//! What the page says about the person's bank statements: when they end, and that a newer one is
-//! needed.
+//! What the page says about the person's bank statements: when they end, that a newer one is
+//! needed, and that some payments may count twice.
 
 use allod_api::{ShowStatements, StatementsJson};
 use allod_client::ClientError;
 use allod_messages::statements::describe_end;
-use maud::Html;
+use maud::{Html, html};
 
 use crate::framework::{NewsContext, NewsItem, PageContext, PageError, Rank, parts::*};
 
 /// The matter of the request for a statement.
 pub const MATTER: &str = "statements";
+pub const DUPLICATES_PATH: &str = "/duplicates";
 
 /// Renders the line below a screen's title that says when the statements end. It is empty if there
 /// are none.
@@ -18,16 +19,33 @@ pub async fn load_line(context: &PageContext) -> Result<Html, PageError> {
     if statements.accounts.is_empty() {
         return Ok(Html::default());
     }
-    Ok(say(describe_end(&locale(), &statements)))
+    Ok(html! {
+        (say(describe_end(&locale(), &statements)))
+        @if statements.duplicates.is_some() { ". " (link_to(DUPLICATES_PATH, "duplicates-title")) }
+    })
 }
 
-/// Asks for a statement if one is needed.
+/// Asks for a statement if one is needed, and about payments that may count twice.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
     let statements = reader.call(ShowStatements::new()).await?;
-    if !statements.needed {
-        return Ok(Vec::new());
+    let mut news = Vec::new();
+    if statements.needed {
+        news.push(build_request(&statements));
     }
-    Ok(vec![build_request(&statements)])
+
+    if let Some(count) = statements.duplicates {
+        let item = NewsItem::new(
+            Rank::Outdated,
+            "duplicates-title",
+            DUPLICATES_PATH,
+            "duplicates-lead",
+        );
+        news.push(
+            item.action(DUPLICATES_PATH, "duplicates-check")
+                .cause(count.to_string()),
+        );
+    }
+    Ok(news)
 }
 
 fn build_request(statements: &StatementsJson) -> NewsItem {

@@ -7,6 +7,8 @@ use super::{context::PageContext, form_data::FormData, parts::*};
 /// A field to type into.
 pub struct Field<'f> {
     pub name: &'f str,
+    /// The `id` attribute, if that is not the name.
+    pub id: Option<&'f str>,
     pub label: Html,
     /// The `type` attribute.
     pub input_type: &'f str,
@@ -20,10 +22,19 @@ impl<'f> Field<'f> {
     pub fn text(name: &'f str, label: impl Phrase, value: &'f str) -> Self {
         Self {
             name,
+            id: None,
             label: label.markup(),
             input_type: "text",
             autocomplete: "off",
             value,
+        }
+    }
+
+    /// Tells it apart from a field of the same name in another form of the screen.
+    pub fn id(self, id: &'f str) -> Self {
+        Self {
+            id: Some(id),
+            ..self
         }
     }
 
@@ -118,12 +129,13 @@ impl<'f> Field<'f> {
     /// Renders the field. If it is wrong, it gets the focus and refers to the error message
     /// `#said`.
     pub fn render_invalid_if(&self, is_wrong: bool) -> Html {
+        let id = self.id.unwrap_or(self.name);
         let input = html! {
-            input type=(self.input_type) id=(self.name) name=(self.name) autocomplete=(self.autocomplete)
+            input type=(self.input_type) id=(id) name=(self.name) autocomplete=(self.autocomplete)
                 value=(self.value) placeholder=" " autofocus[is_wrong] aria-invalid=[is_wrong.then_some("true")]
                 aria-describedby=[is_wrong.then_some("said")];
         };
-        labelled_control(self.name, &self.label, input)
+        labelled_control(id, &self.label, input)
     }
 }
 
@@ -181,6 +193,7 @@ impl ToHtml for TextArea<'_> {
 /// A list to choose one value from.
 pub struct Select<'s> {
     name: &'s str,
+    id: &'s str,
     label: Html,
     options: Vec<(String, Html)>,
     selected: Option<String>,
@@ -191,11 +204,17 @@ impl<'s> Select<'s> {
     pub fn new(name: &'s str, label: impl Phrase) -> Self {
         Self {
             name,
+            id: name,
             label: label.markup(),
             options: Vec::new(),
             selected: None,
             is_required: false,
         }
+    }
+
+    /// Tells it apart from a control of the same name in another form of the screen.
+    pub fn id(self, id: &'s str) -> Self {
+        Self { id, ..self }
     }
 
     /// Adds an option that sends `value` and shows `text`.
@@ -234,7 +253,7 @@ impl<'s> Select<'s> {
 impl ToHtml for Select<'_> {
     fn append_html_to(&self, output: &mut Output) {
         let select = html! {
-            select id=(self.name) name=(self.name) required[self.is_required] {
+            select id=(self.id) name=(self.name) required[self.is_required] {
                 @for (value, text) in &self.options {
                     option value=(value) selected[self.selected.as_ref() == Some(value)] {
                         (text)
@@ -242,7 +261,7 @@ impl ToHtml for Select<'_> {
                 }
             }
         };
-        output.push(labelled_control(self.name, &self.label, select));
+        output.push(labelled_control(self.id, &self.label, select));
     }
 }
 

@@ -138,6 +138,8 @@ pub struct SavedMailImport {
     /// The name of the file or folder.
     pub name: String,
     pub is_dry_run: bool,
+    /// Decides whether a document that the person removed comes back.
+    pub origin: command::ImportOrigin,
     total: std::sync::Mutex<ImportedJson>,
 }
 
@@ -152,6 +154,7 @@ impl SavedMailImport {
         Self {
             name,
             is_dry_run,
+            origin: command::ImportOrigin::Received,
             total: total.into(),
         }
     }
@@ -514,7 +517,11 @@ async fn find_company_name(api: &Api, sender: &Sender) -> Reply<Option<String>> 
 /// Writes a record as a part of a file's import, and returns whether it is new.
 async fn write_saved_record(api: &Api, item: ImportItem, import: &SavedMailImport) -> Reply<bool> {
     let records = [item].into_iter().collect();
-    let imported = import.writer()?.write(api, SOURCE, None, records).await?;
+    let writer = ImportWriter {
+        origin: import.origin,
+        ..import.writer()?
+    };
+    let imported = writer.write(api, SOURCE, None, records).await?;
     let is_new = imported.new > 0;
     import.add(imported);
     Ok(is_new)

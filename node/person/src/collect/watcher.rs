@@ -35,8 +35,8 @@ use allod_formats::{
 use allod_imports::{
     health,
     routes::{
-        ImportWriter, find_contradiction, is_other_document, parse_import_id, strip_origins,
-        undo_import, would_disclose,
+        ImportWriter, Pairing, find_contradiction, is_other_document, parse_import_id,
+        strip_origins, undo_import, would_disclose,
     },
 };
 use allod_platform::file::being_written;
@@ -564,6 +564,14 @@ impl<'a> FolderScan<'a> {
         {
             return Ok(Some(CollectWhy::Output));
         }
+        let pairing = Pairing {
+            file: name.to_owned(),
+            is_collected: true,
+            ..Pairing::default()
+        };
+        let Ok(records) = pairing.apply(self.api, records).await? else {
+            return Ok(Some(CollectWhy::Question));
+        };
         let contradiction = find_contradiction(self.api, format, &records).await?;
         if contradiction.is_some() {
             return Ok(Some(CollectWhy::Question));

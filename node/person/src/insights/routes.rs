@@ -19,7 +19,13 @@ use allod_messages::insights::decimal_text;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-use super::{contracts, health, statements::show_statements, upcoming};
+use super::{
+    contracts,
+    duplicates::{answer_duplicates, list_duplicates},
+    health,
+    statements::show_statements,
+    upcoming,
+};
 use crate::collected_statements::believed_books;
 
 pub fn routes() -> Routes {
@@ -31,7 +37,9 @@ pub fn routes() -> Routes {
             insights_correct,
             insights_upcoming,
             insights_overview,
-            show_statements
+            show_statements,
+            list_duplicates,
+            answer_duplicates
         ]
     )
 }

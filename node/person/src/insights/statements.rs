@@ -4,6 +4,7 @@ use allod_api::{Day, ShowStatements, StatementAccountJson, StatementsJson};
 use allod_app::server::{Api, Reply};
 use allod_finance::{coverage::CoveredAccount, row::compact_reference};
 
+use super::duplicates;
 use crate::{bills::listing::load_listing, collected_statements::believed_books};
 
 /// How many of the last characters of an account's number name it.
@@ -20,11 +21,13 @@ pub(super) async fn show_statements(api: Api, _: ShowStatements) -> Reply<Statem
     let bills_waiting = bills
         .filter(|bill| bill.is_owed() && bill.awaits_statement)
         .count();
+    let duplicates = duplicates::load_unanswered(&api).await?.len() as u64;
 
     Ok(StatementsJson {
         accounts: accounts.iter().map(describe_account).collect(),
         bills_waiting: bills_waiting as u64,
         needed: is_outdated || bills_waiting > 0,
+        duplicates: (duplicates > 0).then_some(duplicates),
     })
 }
 

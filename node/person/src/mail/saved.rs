@@ -10,6 +10,7 @@ use allod_app::server::{Api, Reply, input::BufferedBody, rows::short_digest};
 use allod_core::{computer::blocking, failure::Failure};
 use allod_formats::import::mail::{HeaderReader, HeaderSummary, Provider, mbox};
 use allod_mail::BATCH_MAX;
+use allod_protocol::step::command::ImportOrigin;
 use allod_text::time_text::parse_rfc3339;
 use itertools::Itertools;
 
@@ -45,7 +46,11 @@ pub(super) async fn import_mail(
     file: BufferedBody,
     request: ImportMail,
 ) -> Reply<ImportedJson> {
-    let import = SavedMailImport::new(request.name, request.import, request.dry_run);
+    let mut import = SavedMailImport::new(request.name, request.import, request.dry_run);
+    // Whoever imports a whole mailbox again has not chosen each bill in it.
+    if import.name.to_lowercase().ends_with(".eml") {
+        import.origin = ImportOrigin::Chosen;
+    }
     read_saved_mail(&api, file, import, Repeats::Read).await
 }
 

@@ -20,10 +20,11 @@ use crate::{
     step::{
         command::{
             self, Command, Consent, DeliveryObstacle, Direction, ImportPage, ImportedView,
-            PeerState, RecordRemoval, RecordSubject, RemovedField, SetItem, Ticket, UndoneView,
-            WrittenField,
+            LaterImports, PeerState, RecordRemoval, RecordSubject, RemovedField, SetItem, Ticket,
+            UndoneView, WrittenField,
         },
         job::{Job, ResealRound},
+        table::Key,
         tx::{StepResult, Tx},
     },
 };
@@ -119,13 +120,14 @@ impl EngineState {
         tx: &mut Tx<'_>,
         import: &str,
         consent: Consent,
-        after: Option<u32>,
+        after: Option<&Key>,
+        later: &LaterImports,
     ) -> StepResult<UndoneView> {
         let import::Undone {
             view,
             written,
             removed: gone,
-        } = import::undo(tx, import, consent, after)?;
+        } = import::undo(tx, import, consent, after, later)?;
         // The removals are delivered with all that is marked, so an address leaves in one entry.
         let marked = self.mark_changes(tx, &written, &[])?;
         self.withdraw_removed_fields(tx, gone)?;

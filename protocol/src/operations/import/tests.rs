@@ -224,6 +224,7 @@ fn undoes(ours: &mut Ours, import: &str, consent: Consent) -> Result<UndoneView,
             import: import.to_owned(),
             consent,
             after: None,
+            later: Default::default(),
         })?
         .unwrap())
 }
@@ -999,6 +1000,7 @@ fn a_step_names_the_records_that_it_changes_whoever_writes_them() {
             import,
             consent: Consent::Given,
             after: None,
+            later: Default::default(),
         },
     );
     undone.dedup();

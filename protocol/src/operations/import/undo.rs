@@ -1,11 +1,17 @@
 //! Records what each import wrote, and undoes it on request.
 //!
 //! Each page of an import leaves a row without names or values. It lists the records that the page
-//! created and the versions that it superseded. Undoing goes through these rows, newest first, and
-//! keeps anything that the person or a later import has changed since.
+//! created or brought again, and the versions that it superseded. Undoing goes through these rows,
+//! newest first, and keeps anything that the person has changed since. What a later import has
+//! brought too is handed over to that import, and goes when that one is undone.
+
+mod survey;
+
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
+pub use self::survey::Survey;
 use super::{
     holders::{FieldIs, Holders},
     report_held_back,
@@ -28,8 +34,8 @@ use crate::{
     },
     step::{
         command::{
-            Consent, HeldBackView, ImportCounts, ImportView, ImportedView, Listing, Page,
-            RecordRemoval, UndoneView, WrittenField,
+            Consent, HeldBackView, ImportCounts, ImportView, ImportedView, LaterImports, Listing,
+            Page, RecordRemoval, UndoneView, WrittenField,
         },
         store::StoreResult,
         table::{Key, Table},
@@ -62,13 +68,14 @@ struct UndoPage {
 
 impl Coded for UndoPage {}
 
-/// A record that an import made or changed, by its blinded names.
+/// A record that an import made, changed or brought again, by its blinded names.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct RecordUndo {
     pub(super) kind: [u8; 8],
     pub(super) record: [u8; 16],
     pub(super) is_created: bool,
-    /// The changed fields. Empty if the import created the record.
+    /// The changed and the [repeated](FieldChange::repetition) fields. Empty if the import created
+    /// the record.
     pub(super) fields: Vec<FieldChange>,
 }
 
@@ -92,6 +99,21 @@ impl FieldChange {
             previous_digest: None,
             is_removed: true,
         }
+    }
+
+    /// Says that the import had the value which an earlier one had changed the field to. It is
+    /// stored as the removal of no version, and there is nothing to undo.
+    pub(super) fn repetition(tx: &Tx<'_>, name: &FieldName) -> Self {
+        Self {
+            field: tx.field_tag(name),
+            previous_version: None,
+            previous_digest: None,
+            is_removed: true,
+        }
+    }
+
+    const fn is_repetition(&self) -> bool {
+        self.is_removed && self.previous_version.is_none()
     }
 }
 
@@ -221,7 +243,8 @@ pub struct Undone {
 }
 
 /// Undoes one page of the import whose id has this prefix: the newest, or the next older than the
-/// page `after`. Changes to lent fields wait for the person's consent.
+/// page `after`. Changes to lent fields wait for the person's consent. `later` is the result of a
+/// [`Survey`].
 ///
 /// # Errors
 /// It is refused if the prefix names no single import, or one that is undone already.
@@ -229,7 +252,8 @@ pub fn undo(
     tx: &mut Tx<'_>,
     id_prefix: &str,
     consent: Consent,
-    after: Option<u32>,
+    after: Option<&Key>,
+    later: &LaterImports,
 ) -> StepResult<Undone> {
     let (id, mut import) = find_by_prefix(tx, id_prefix)?;
     if let Some(at) = import.undone_at {
@@ -241,18 +265,15 @@ pub fn undo(
     }
 
     let all_pages = Key::import_pages_of(id);
-    let start = after.map(|page| Key::import_page(id, page));
     // The second page only shows whether one follows.
-    let mut pages = tx
-        .scan::<UndoPage>(&all_pages, start.as_ref(), 2)?
-        .into_iter();
-    let mut undoing = Undoing::new(tx, consent)?;
+    let mut pages = tx.scan::<UndoPage>(&all_pages, after, 2)?.into_iter();
+    let mut undoing = Undoing::new(tx, consent, later)?;
 
     let mut next = None;
     if let Some((key, page)) = pages.next() {
         undoing.undo_page(tx, &key, page)?;
         if pages.next().is_some() {
-            next = Some(page_number(&key));
+            next = Some(key);
         }
     }
 
@@ -275,15 +296,6 @@ pub fn undo(
         written: undoing.written,
         removed: undoing.gone,
     })
-}
-
-/// The number of a page. Its key holds the complement, so that the newest page sorts first.
-fn page_number(key: &Key) -> u32 {
-    let bytes = key
-        .as_bytes()
-        .last_chunk::<4>()
-        .expect("a page's key ends in its number");
-    u32::MAX - u32::from_be_bytes(*bytes)
 }
 
 impl UndoPage {
@@ -341,7 +353,10 @@ fn find_reverts<'a>(
 }
 
 /// The state of undoing one page.
-struct Undoing {
+struct Undoing<'l> {
+    later: &'l LaterImports,
+    /// The changes that are left to later imports.
+    handed_over: BTreeMap<ImportId, Vec<RecordUndo>>,
     holders: Holders,
     consent: Consent,
     /// Only its list of held-back changes is used.
@@ -352,13 +367,15 @@ struct Undoing {
     removed: u64,
     /// How many records got former values back.
     restored: u64,
-    /// How many records were left as they are, because they changed since the import.
+    /// How many records were left as they are, because they changed or were imported again since.
     kept: u64,
 }
 
-impl Undoing {
-    fn new(tx: &Tx<'_>, consent: Consent) -> StoreResult<Self> {
+impl<'l> Undoing<'l> {
+    fn new(tx: &Tx<'_>, consent: Consent, later: &'l LaterImports) -> StoreResult<Self> {
         Ok(Self {
+            later,
+            handed_over: BTreeMap::new(),
             holders: Holders::new(tx)?,
             consent,
             held: ImportedView::default(),
@@ -374,9 +391,22 @@ impl Undoing {
     fn undo_page(&mut self, tx: &mut Tx<'_>, key: &Key, mut page: UndoPage) -> StepResult<()> {
         let mut waiting = Vec::new();
         for entry in std::mem::take(&mut page.changes).into_iter().rev() {
-            if !self.undo_record(tx, &page, &entry)? {
+            if let Some(entry) = self.hand_over_shared(&page, entry)
+                && !self.undo_record(tx, &page, &entry)?
+            {
                 waiting.insert(0, entry);
             }
+        }
+
+        for (heir, mut changes) in std::mem::take(&mut self.handed_over) {
+            changes.reverse();
+            let inherited = UndoPage {
+                at: page.at,
+                source: page.source.clone(),
+                changes,
+            };
+            let key = Key::inherited_page(heir, page.at.as_millis(), ImportId::random(tx.rng));
+            tx.put(&key, &inherited);
         }
 
         if waiting.is_empty() {
@@ -386,6 +416,31 @@ impl Undoing {
             tx.put(key, &page);
         }
         Ok(())
+    }
+
+    /// Leaves to a later import what that one has brought too. Returns the rest of the entry, if
+    /// any of it is to be undone.
+    fn hand_over_shared(&mut self, page: &UndoPage, mut entry: RecordUndo) -> Option<RecordUndo> {
+        entry.fields.retain(|change| !change.is_repetition());
+        if !entry.is_created && entry.fields.is_empty() {
+            return None;
+        }
+
+        for later in self.later.since(entry.record, page.at) {
+            let is_repeated = |change: &mut FieldChange| later.repeated.contains(&change.field);
+            let fields: Vec<FieldChange> = entry.fields.extract_if(.., is_repeated).collect();
+            if !entry.is_created && fields.is_empty() {
+                continue;
+            }
+
+            let heirs = self.handed_over.entry(later.import).or_default();
+            heirs.push(RecordUndo { fields, ..entry });
+            if entry.fields.is_empty() {
+                self.kept += 1;
+                return None;
+            }
+        }
+        Some(entry)
     }
 
     /// Undoes the changes to one record. Returns `false` if that has to wait for consent.

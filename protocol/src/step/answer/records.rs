@@ -1,13 +1,16 @@
 //! Types for records and imports in commands and answers.
 
-use std::collections::HashSet;
+use std::collections::{BTreeMap, HashSet};
 
-use crate::model::{
-    codec::Coded,
-    id::{ImportId, RelationshipId},
-    path::{FieldName, FieldPath, Kind, RecordPath, Selector},
-    time::Timestamp,
-    value::Value,
+use crate::{
+    model::{
+        codec::Coded,
+        id::{ImportId, RelationshipId},
+        path::{FieldName, FieldPath, Kind, RecordPath, Selector},
+        time::Timestamp,
+        value::Value,
+    },
+    step::table::Key,
 };
 
 /// The result of writing one field.
@@ -135,7 +138,7 @@ pub struct ImportedView {
     /// Rows that were left out, whole or in part, because a customer had them erased.
     pub erased_rows: Vec<ErasedRowView>,
     /// In a dry run, how each field compares with the values that the matched records have.
-    pub compared: std::collections::BTreeMap<crate::model::path::FieldName, FieldComparison>,
+    pub compared: BTreeMap<crate::model::path::FieldName, FieldComparison>,
     /// The state to pass to the next page.
     pub progress: ImportProgress,
 }
@@ -211,6 +214,31 @@ pub struct ImportView {
     pub undone: Option<Timestamp>,
 }
 
+/// The records that imports have changed or brought again, by their tags.
+#[derive(Debug, Default)]
+pub struct LaterImports(pub(crate) BTreeMap<[u8; 16], Vec<LaterEntry>>);
+
+/// An import that has changed a record, or brought it again.
+#[derive(Debug)]
+pub(crate) struct LaterEntry {
+    pub(crate) import: ImportId,
+    pub(crate) at: Timestamp,
+    /// The tags of the fields to which it brought the value that another import had changed them to.
+    pub(crate) repeated: Vec<[u8; 8]>,
+}
+
+impl LaterImports {
+    /// The imports of the record with this tag that are not older than `at`.
+    pub(crate) fn since(
+        &self,
+        record: [u8; 16],
+        at: Timestamp,
+    ) -> impl Iterator<Item = &LaterEntry> {
+        let entries = self.0.get(&record).into_iter().flatten();
+        entries.filter(move |entry| entry.at >= at)
+    }
+}
+
 /// What undoing a page of an import did.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct UndoneView {
@@ -220,14 +248,14 @@ pub struct UndoneView {
     pub removed: u64,
     /// Records whose values are what they were before.
     pub restored: u64,
-    /// Records that were changed since, and stay.
+    /// Records that were changed or imported again since, and stay.
     pub kept: u64,
     /// The first of the changes that wait for the person's consent.
     pub held_back: Vec<HeldBackView>,
     /// How many more changes were held back than are listed.
     pub held_back_more: u64,
     /// The page after which to continue; none after the last.
-    pub next: Option<u32>,
+    pub next: Option<Key>,
 }
 
 /// One value with its origin. The id in `path` is a pseudonym where only a column is lent.

@@ -143,6 +143,7 @@ fn undo(world: &mut World, node: NodeId, import: String) {
         import,
         consent: Consent::Given,
         after: None,
+        later: Default::default(),
     };
     assert!(world.run_ok(node, undo).next.is_none());
 }

@@ -122,6 +122,7 @@ fn a_newer_number_reaches_a_company_after_a_yes_and_an_old_one_is_taken_from_it(
             import: import_id,
             consent: Consent::Given,
             after: None,
+            later: Default::default(),
         },
     );
     world.settle();
@@ -147,6 +148,7 @@ fn whom_an_undone_import_had_brought_is_gone_at_the_company_too() {
         import: view.progress.import.unwrap().to_full_string(),
         consent,
         after: None,
+        later: Default::default(),
     };
     let asked = world.run_ok(alice, undo(Consent::Missing));
     assert_eq!((asked.removed, asked.held_back.len()), (0, 2));

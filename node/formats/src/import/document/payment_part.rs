@@ -44,10 +44,6 @@ pub(super) struct PaymentPart {
 
 impl PaymentPart {
     /// Reads the text of a QR code, if that asks for a transfer.
-    #[cfg_attr(
-        target_arch = "wasm32",
-        expect(dead_code, reason = "a phone draws no PDF")
-    )]
     pub(super) fn from_code(code: &str) -> Option<Self> {
         let lines = code.lines().map(str::trim).collect_vec();
         let line = |index: usize| lines.get(index).copied().unwrap_or_default();

@@ -199,8 +199,8 @@ impl Sums {
             results = results.iter().flat_map(both).collect();
         }
 
-        let mut pairs = before.iter().take(2 * TERMS_MAX).tuple_combinations();
-        pairs.any(|(later, earlier)| [later.size, -later.size].contains(&(size - earlier.size)))
+        let mut pairs = before.iter().take(2 * TERMS_MAX).array_combinations();
+        pairs.any(|[later, earlier]| [later.size, -later.size].contains(&(size - earlier.size)))
     }
 
     fn is_taxed_sum(&self, total: i128) -> bool {

@@ -62,7 +62,7 @@ pub fn render_question(context: &PageContext, bill: &Bill<'_>) -> Html {
 }
 
 /// The choice whether a bill is paid automatically. `selected` is `true` or `false`.
-pub fn render_way_to_pay(selected: &str) -> Select {
+pub fn render_way_to_pay(selected: &str) -> Select<'static> {
     Select::new("direct_debit", "documents-label-direct_debit")
         .option(false, "label-no")
         .option(true, "documents-direct_debit-true")

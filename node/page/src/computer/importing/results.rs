@@ -162,6 +162,15 @@ fn render_file(context: &PageContext, place: usize, outcome: &Outcome) -> Card {
             card.padded(html! { p { (reason) } })
                 .footer(context.actions_form(format!("/import/replace/{place}"), replace))
         }
+        Err(reason) if outcome.repeating.is_some() => {
+            let answers = html! {
+                (hidden_field("file", &outcome.name))
+                (value_button("same", "no", "import-same-no"))
+                (value_button("same", "yes", "import-same-yes"))
+            };
+            card.padded(html! { p { (reason) " " (say("import-same-ask")) } })
+                .footer(context.actions_form(format!("/import/replace/{place}"), answers))
+        }
         Err(reason) if outcome.bill_form.is_some() => card
             .padded(html! { p { (reason) } })
             .footer(render_bill_button(outcome)),

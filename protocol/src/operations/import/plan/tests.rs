@@ -235,6 +235,7 @@ fn new_payments_are_written_whole_found_again_and_undone() {
             import: import.clone(),
             consent: Consent::Missing,
             after,
+            later: Default::default(),
         };
         after = ours.does(undo).unwrap().unwrap().next;
         assert_eq!(after.is_none(), is_last);
