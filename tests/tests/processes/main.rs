@@ -61,6 +61,7 @@ mod originals;
 mod outside_secrets;
 mod page;
 mod pairing;
+mod payment_pairing;
 mod phone;
 mod reachability;
 mod reader_process;
