@@ -53,9 +53,12 @@ fn undo(ana: &Node, imported: &Value) -> Value {
 }
 
 fn spent(ana: &Node) -> String {
-    let payments = ana.run("spending payments");
-    let total = payments["totals"][0]["amount"].as_str();
-    total.unwrap_or("nothing").to_owned()
+    let payments = ana.items("spending payments");
+    let amounts = payments.iter().map(|payment| payment["amount"].as_str());
+    let total: f64 = amounts
+        .map(|text| text.unwrap().parse::<f64>().unwrap())
+        .sum();
+    format!("{:.2}", total.abs())
 }
 
 #[test]
@@ -78,7 +81,7 @@ fn a_statement_in_two_formats_counts_once_until_both_are_undone() {
         assert_eq!(undo(&ana, &imports[undone_first])["removed"], 0);
         assert_eq!(spent(&ana), "99.65");
         assert_eq!(undo(&ana, &imports[1 - undone_first])["removed"], 4);
-        assert_eq!(spent(&ana), "nothing");
+        assert_eq!(spent(&ana), "0.00");
     }
 }
 
@@ -94,7 +97,7 @@ fn undoing_a_statement_keeps_what_the_next_one_has_too() {
     assert_eq!([&undone["removed"], &undone["kept"]], [3, 1]);
     assert_eq!(spent(&ana), "62.35");
     undo(&ana, &april);
-    assert_eq!(spent(&ana), "nothing");
+    assert_eq!(spent(&ana), "0.00");
 }
 
 #[test]
@@ -117,15 +120,11 @@ fn a_file_that_shares_only_some_payments_is_asked_about_once() {
     }
 
     let mut page = enter(&ana);
-    let screen = page.get("/import").body;
-    let (_, token) = screen.split_once("token=").unwrap();
-    let (token, _) = token.split_once('"').unwrap();
     let form = format!(
         "--part\r\ncontent-disposition: form-data; name=\"file\"; filename=\"card.csv\"\r\n\r\n\
          {CARD}\r\n--part--\r\n"
     );
-    page.send("POST", &format!("/import?token={token}"), &form)
-        .unwrap();
+    page.submit("/import", "/import", &form);
     assert!(read(&mut page, "/import/done").contains("Are they the same payments"));
     page.submit("/import/done", "/import/replace/0", "file=card.csv&same=no");
     assert_eq!(spent(&ana), "139.55");

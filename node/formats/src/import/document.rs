@@ -405,7 +405,7 @@ impl DocumentContent {
                 "amount" | "payable" => !self.is_amount_confirmed,
                 "due" => !self.is_exact || self.is_due_guessed,
                 "yearly_kwh" | "renews_on" => true,
-                "author" | "currency" | "payee" | "bic" | "payment_reference" => {
+                "author" | "currency" | "iban" | "payee" | "bic" | "payment_reference" => {
                     !self.is_exact && !self.has_payment_part
                 }
                 _ => !self.is_exact,
@@ -421,7 +421,8 @@ impl DocumentContent {
             .then_some(Value::Scalar(Scalar::Boolean(true)));
         let line =
             |(amount, line): &(Decimal, String)| (amount.to_string(), Scalar::Text(line.clone()));
-        let amount_lines = Value::Map(self.amount_lines.iter().map(line).collect());
+        let amount_lines: BTreeMap<String, Scalar> = self.amount_lines.iter().map(line).collect();
+        let amount_lines = Value::Map(amount_lines.into_iter().collect());
         let other_days = self.other_days.clone().unwrap_or_default();
         let is_month_first = Value::Scalar(Scalar::Boolean(!other_days.is_month_first));
         let others = [

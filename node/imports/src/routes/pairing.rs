@@ -1,5 +1,6 @@
 //! Points the payments of a file to those that other files have brought already.
 
+use allod_api::invoice::format_with_cents;
 use allod_app::{
     index::with_index,
     server::{Api, Reply},
@@ -131,8 +132,12 @@ fn question(doubt: Doubt) -> NodeRefusal {
         file,
         day: example.day.to_string(),
         payee: example.payee,
-        amount: format!("{} {}", example.amount.abs(), example.currency)
-            .trim_end()
-            .to_owned(),
+        amount: format!(
+            "{} {}",
+            format_with_cents(example.amount.abs()),
+            example.currency
+        )
+        .trim_end()
+        .to_owned(),
     }
 }

@@ -158,12 +158,27 @@ fn is_own_or_answered(document: &Document) -> bool {
 
 /// Gives each document the number of its group, which is the position of that group's first.
 fn group_by_rules(documents: &[Document], joins: &Joins) -> Vec<usize> {
+    let referring = documents
+        .iter()
+        .filter(|document| !document.refers_to.is_empty());
+    let referred: HashMap<&str, &str> = referring
+        .map(|document| (document.reference.as_str(), document.refers_to.as_str()))
+        .collect();
+    // Of corrections that came at once, each follows the one that it names.
+    let depth = |document: &Document| {
+        let first = Some(document.reference.as_str());
+        let chain = std::iter::successors(first, |number| referred.get(number).copied());
+        chain.take(COMPARED_MAX).count()
+    };
+
     // Bills come first, since what follows them may arrive earlier or be backdated.
     let order = documents
         .iter()
         .enumerate()
         .filter(|(_, document)| may_be_grouped(document) && !document.lacks_credited_amount())
-        .sorted_by_cached_key(|(_, it)| (is_follow_up(it), it.day(), it.received, &it.id));
+        .sorted_by_cached_key(|(_, it)| {
+            (is_follow_up(it), it.day(), it.received, depth(it), &it.id)
+        });
 
     let mut group_of = Vec::from_iter(0..documents.len());
     let mut earlier = HashMap::<Key, Vec<usize>>::new();

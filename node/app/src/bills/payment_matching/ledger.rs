@@ -261,10 +261,13 @@ impl<'d> Ledger<'d> {
             return true;
         }
 
-        let has_other_payment = self
-            .payments
-            .iter()
-            .any(|(_, counted)| !counted.is_zero() || debt.marked_paid.is_some());
+        // What the person has called a second payment leaves room for the first.
+        let is_second = |other: &Settlement<'_>| {
+            other.evidence == Evidence::Part && Some(other.transaction.amount) == debt.owed
+        };
+        let has_other_payment = self.payments.iter().any(|(other, counted)| {
+            !is_second(other) && (!counted.is_zero() || debt.marked_paid.is_some())
+        });
         settlement.is_full_amount && (!is_untouched || has_other_payment)
     }
 }

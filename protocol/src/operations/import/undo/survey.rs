@@ -1,7 +1,5 @@
 //! Finds out which records other imports have brought since the one that is to be undone.
 
-use std::collections::BTreeSet;
-
 use super::{ImportRow, UndoPage, find_by_prefix};
 use crate::{
     model::{id::ImportId, time::Timestamp},
@@ -98,41 +96,42 @@ impl Task for Survey {
     }
 }
 
-/// Lists the imports that count against this one. The same files again, with nothing new in them,
-/// are no other import.
+/// Lists the imports that count against this one.
 fn list_others(tx: &Tx<'_>, id_prefix: &str) -> StepResult<Stage> {
     let (id, undone) = find_by_prefix(tx, id_prefix)?;
-    let all = tx.scan_all::<ImportRow>(&Key::table(Table::Imports))?;
-    let has_written = |import: &ImportRow| import.new + import.changed > 0;
-    let writers = all
-        .iter()
-        .map(|(_, import)| import)
-        .filter(|import| has_written(import));
-    let known: BTreeSet<&String> = writers
-        .chain([&undone])
-        .flat_map(|import| &import.sources)
-        .collect();
-    let is_repeat = |other: &ImportRow| {
-        !has_written(other) && other.sources.iter().all(|source| known.contains(source))
-    };
-
-    let mut imports = Vec::new();
-    for (key, other) in &all {
-        if key.import_id() != id && other.undone_at.is_none() && !is_repeat(other) {
-            imports.push(key.import_id());
-        }
-    }
-
     let since = if tx.has_any(&Key::inherited_pages_of(id))? {
         Timestamp::default()
     } else {
         undone.at
     };
+
+    let all = tx.scan_all::<ImportRow>(&Key::table(Table::Imports))?;
+    let recent: Vec<_> = all.iter().filter(|(_, row)| row.at >= since).collect();
+    let mut imports = Vec::new();
+    for (key, other) in &all {
+        let is_repeated = |(earlier_key, earlier): &&(Key, ImportRow)| {
+            earlier_key != key && is_repeat_of(other, earlier)
+        };
+        if key.import_id() != id && other.undone_at.is_none() && !recent.iter().any(is_repeated) {
+            imports.push(key.import_id());
+        }
+    }
+
     Ok(Stage::Reading {
         since,
         imports,
         after: None,
     })
+}
+
+/// Whether an import only had the files of an earlier one again, with nothing new in them. It then
+/// stands and falls with that one.
+fn is_repeat_of(import: &ImportRow, earlier: &ImportRow) -> bool {
+    let mut sources = import.sources.iter();
+    import.new + import.changed == 0
+        && earlier.at <= import.at
+        && earlier.undone_at.is_none_or(|at| at > import.at)
+        && sources.all(|source| earlier.sources.contains(source))
 }
 
 fn add_page(found: &mut LaterImports, import: ImportId, page: UndoPage) {
