@@ -111,8 +111,8 @@ pub fn json(bytes: &[u8]) {
     }
 }
 
-/// Invoices in XML, signed or not, and the text or a code of a PDF. The PDF parser itself is known to fail, which is why it
-/// runs in a sandbox.
+/// Invoices in XML, signed or not, and the text or a code of a PDF. The PDF parser itself is known
+/// to fail, which is why it runs in a sandbox.
 pub fn document(bytes: &[u8]) {
     if !bytes.windows(4).any(|four| four == b"%PDF") {
         imported(bytes, Some(Format::Cii), "bill.xml", "document");

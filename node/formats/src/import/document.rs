@@ -18,7 +18,7 @@ mod rows;
 mod signed;
 mod sums;
 
-use std::path::Path;
+use std::{collections::BTreeMap, path::Path};
 
 use allod_api::{
     Subtype,

@@ -431,7 +431,8 @@ async fn send(
 }
 
 /// Imports a file again: although it contradicts known values, with the answer `same` about its
-/// payments, or with the erased row that `allow` names. The form names the file, since another tab may have uploaded others.
+/// payments, or with the erased row that `allow` names. The form names the file, since another tab
+/// may have uploaded others.
 async fn replace(context: PageContext, place: String, sent: FormData) -> PageResult {
     let outcomes = last_outcomes(&context);
     let place = place.parse().unwrap_or(usize::MAX);
