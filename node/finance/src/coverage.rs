@@ -11,6 +11,7 @@ use itertools::Itertools;
 use jiff::civil::Date;
 
 use crate::{
+    account_number::are_same_account,
     days_between,
     movement::{Ledger, Movement, Role},
     row::file_of_source,
@@ -119,7 +120,8 @@ struct Account<'m> {
     payees: HashSet<&'m str>,
     /// The [`name_pattern`] of each of its files.
     patterns: BTreeSet<String>,
-    has_number: bool,
+    /// The account as a file names it. It is empty if none does.
+    number: String,
 }
 
 impl<'m> Account<'m> {
@@ -130,7 +132,7 @@ impl<'m> Account<'m> {
             ledgers: vec![index],
             payees: payees.map(|payee| payee.key.as_str()).collect(),
             patterns: files.map(name_pattern).collect(),
-            has_number: !ledger.account.is_empty(),
+            number: ledger.names[0].clone(),
             rows,
         }
     }
@@ -139,7 +141,9 @@ impl<'m> Account<'m> {
         self.ledgers.extend(later.ledgers);
         self.payees.extend(later.payees);
         self.patterns.extend(later.patterns);
-        self.has_number |= later.has_number;
+        if self.number.is_empty() {
+            self.number = later.number;
+        }
         self.rows.extend(later.rows);
         self.rows.sort_by_key(|row| row.payment.day);
     }
@@ -156,7 +160,8 @@ impl<'m> Account<'m> {
     /// share, and whether their files have similar names. `None` if it is not.
     fn likeness_to(&self, later: &Self) -> Option<(usize, bool)> {
         let overlap_days = days_between(later.begin(), self.end());
-        if (self.has_number && later.has_number) || overlap_days > OVERLAP_DAYS {
+        let is_other = are_same_account(&self.number, &later.number) == Some(false);
+        if is_other || overlap_days > OVERLAP_DAYS {
             return None;
         }
 

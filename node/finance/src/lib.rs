@@ -14,6 +14,7 @@
 //!
 //! Nothing here reads the store. `allod-search` supplies the records, and caches the books.
 
+mod account_number;
 mod books;
 mod calendar;
 mod categories;

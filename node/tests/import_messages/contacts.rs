@@ -234,7 +234,7 @@ fn an_object_that_holds_the_list_is_no_record() {
             3,
         ),
         (
-            r#"{"id":7,"name":"Export","transactions":[{"date":"2026-01-02","amount":1},{"date":"2026-01-03","amount":2}]}"#,
+            r#"{"id":7,"name":"Export","transactions":[{"date":"2026-01-02","amount":-1},{"date":"2026-01-03","amount":-2}]}"#,
             "transaction",
             2,
         ),

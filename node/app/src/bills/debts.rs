@@ -26,7 +26,9 @@ use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-pub use self::{changes::Change, grouping::Joins, suggestions::suggest_joins};
+pub use self::{
+    changes::Change, comparison::may_carry_over, grouping::Joins, suggestions::suggest_joins,
+};
 use super::document::{BILL, CREDIT_NOTE, Document, DocumentOrigin, PAID_BY_HAND};
 
 /// The highest fixed fee of a reminder. One that adds more than this plus a fifth of the bill is

@@ -59,7 +59,7 @@ pub async fn list(session: &Session, args: &SendersArgs) -> CliResult {
         return confirm_harmless(session, args.consent).await;
     }
 
-    if !is_json() && print_amount_questions(session).await? {
+    if !is_json() && print_bill_questions(session).await? {
         let senders = session.call(ListSenders::new().all(args.all)).await?;
         if senders.items.is_empty() {
             return Ok(());
@@ -87,15 +87,18 @@ pub async fn list(session: &Session, args: &SendersArgs) -> CliResult {
     print_notes(&notes, &facts!(id))
 }
 
-/// Prints the bills whose amount nothing confirms, and returns whether there are any.
-async fn print_amount_questions(session: &Session) -> Result<bool, CliError> {
+/// Prints the bills that ask about their amount, a payment or another bill. Returns whether there are
+/// any.
+async fn print_bill_questions(session: &Session) -> Result<bool, CliError> {
     let mut bills = session
         .call(ListDocuments::new().current(true))
         .await?
         .items;
     bills.retain(|bill| {
         let mut open = bill.reading.iter().flat_map(|reading| &reading.open);
+        let is_linked = bill.maybe_part_of.is_some() || !bill.maybe_parts.is_empty();
         open.any(|value| *value == OpenValue::Amount)
+            || (bill.is_trusted() && (bill.is_guessed("paid_by") || (is_linked && bill.in_doubt)))
     });
     if !bills.is_empty() {
         print_table(&bills, super::summary_row)?;

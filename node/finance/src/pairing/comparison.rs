@@ -308,6 +308,10 @@ impl<'s> Pairing<'s> {
         self.pair_each(evidence, |new| {
             let is_same = |position: &usize| {
                 let old = &old.entries[*position];
+                if evidence == Evidence::BankId && !new.has_lasting_id() {
+                    return (new.day, new.amount) == (old.day, old.amount);
+                }
+
                 let is_near = days_between(old.day, new.day).abs() <= NEAR_DAYS + 1;
                 (is_near || new.id == old.id) && (new.amount == old.amount || new.has_payee_of(old))
             };

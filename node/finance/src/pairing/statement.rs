@@ -11,17 +11,18 @@ use rust_decimal::Decimal;
 
 use super::{Example, OTHER_ID};
 use crate::{
+    account_number::are_same_account,
     add_days,
     movement::{day_of, normalise_currency},
     parse_amount, payee,
-    row::{Row, compact_reference, file_of_source, import_folder},
+    row::{Row, file_of_source, import_folder},
 };
 
 /// A bank may book a payment this many days after it was made, over a long weekend.
 pub(super) const NEAR_DAYS: i64 = 5;
 /// The fields in which a bank gives a payment's id.
 const BANK_ID_FIELDS: [&str; 3] = ["fitid", "bank_reference", "source_id"];
-/// A shorter id is a position in its download, or a filler. A shorter run of digits is no account.
+/// A shorter id is a position in its download, or a filler.
 const NUMBER_MIN_CHARS: usize = 5;
 
 /// Collects rows, and groups them by file and account.
@@ -173,37 +174,10 @@ impl Statement {
         start..end
     }
 
-    /// Whether the two name the same account. It is `None` if that is open, as between a number and
-    /// a name, or an IBAN and a number that is part of it.
+    /// Whether the two name the same account, if that is certain.
     pub(super) fn names_account_of(&self, other: &Self) -> Option<bool> {
-        let ours = compact_reference(&self.account);
-        let theirs = compact_reference(&other.account);
-        if ours.is_empty() || theirs.is_empty() {
-            return None;
-        }
-        if ours == theirs {
-            return Some(true);
-        }
-
-        let may_be_same = match (last_number(&self.account), last_number(&other.account)) {
-            (Some(our_number), Some(their_number)) => {
-                theirs.contains(&our_number) || ours.contains(&their_number)
-            }
-            (None, None) => false,
-            _ => true,
-        };
-        (!may_be_same).then_some(false)
+        are_same_account(&self.account, &other.account)
     }
-}
-
-/// The last run of digits in an account that is long enough to be the end of its number, without
-/// leading zeros.
-fn last_number(account: &str) -> Option<String> {
-    let joined = account.replace([' ', '-', '.'], "");
-    let mut runs = joined.rsplit(|letter: char| !letter.is_ascii_digit());
-    // A card shows its last four digits.
-    let run = runs.find(|run| run.len() >= NUMBER_MIN_CHARS - 1)?;
-    Some(run.trim_start_matches('0').to_owned())
 }
 
 /// One payment of a statement. It has no `Debug`, so that it can't reach a log.
@@ -250,6 +224,13 @@ impl Entry {
     pub(super) fn bank_id(&self) -> &str {
         let mut ids = self.bank_ids.iter();
         ids.find(|id| is_bank_id(id)).map_or("", String::as_str)
+    }
+
+    /// Whether its id stays the same when it is booked. A bank's reference counts only with its day
+    /// and amount.
+    pub(super) fn has_lasting_id(&self) -> bool {
+        let [fitid, _, source_id] = &self.bank_ids;
+        is_bank_id(fitid) || is_bank_id(source_id)
     }
 
     /// Whether the two have different ids in the same field.

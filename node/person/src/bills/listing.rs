@@ -20,13 +20,13 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_core::country;
 use allod_finance::{payee, row::Row};
 use allod_protocol::{
     model::refusal::Refusal,
     sharing::gift::acceptance::{Decision, ListDecisions},
 };
 use allod_search::Index;
+use allod_text::address::Country;
 use allod_text::{account, time_text};
 use itertools::{Itertools, izip};
 use jiff::civil::Date;
@@ -275,9 +275,7 @@ async fn build_listing(
         let country = index
             .field_text("contact/me", "country")
             .unwrap_or_default();
-        let country = country::find_code(&country)
-            .unwrap_or_default()
-            .to_uppercase();
+        let country = Country::find(&country).map_or_else(String::new, |it| it.code.to_uppercase());
         for document in &mut documents {
             readings::apply_answers(document, &confirmations, &country);
             let other_accounts = document

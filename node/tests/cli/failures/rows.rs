@@ -249,7 +249,7 @@ pub fn usage_rows() -> Vec<Row> {
             Alone,
             2,
             "usage",
-            "\"excel\" can’t be used with --format <FORMAT>. Choose from: vcard, ics, mt940, json, allod, ofx, qif, camt053, green-button, apple-health, enedis, edf, google-contacts, amazon, pdf, cii, ubl, xlsx, csv.",
+            "\"excel\" can’t be used with --format <FORMAT>. Choose from: vcard, ics, mt940, json, allod, ofx, qif, camt053, green-button, apple-health, enedis, edf, google-contacts, amazon, pdf, cii, ubl, fatturapa, facturae, xlsx, csv.",
             "allod import --help",
         ),
         row(

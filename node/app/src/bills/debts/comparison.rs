@@ -3,6 +3,7 @@
 use allod_api::Subtype;
 use allod_finance::{days_between, row::compact_reference};
 use itertools::Itertools;
+use rust_decimal::Decimal;
 
 use crate::bills::document::{BILL, CREDIT_NOTE, Document};
 
@@ -13,6 +14,11 @@ pub(super) const COMPARED_MAX: usize = 16;
 pub(super) const FOLLOWS_WITHIN_DAYS: i64 = 330;
 /// Two bills of one amount that lie further apart are those of two months.
 pub(super) const SAME_WITHIN_DAYS: i64 = 20;
+
+/// A bill carries over the balance of the one before within this time, which covers a quarter.
+pub(super) const CARRIED_WITHIN_DAYS: i64 = 100;
+/// The most lines that a bill's own charges are looked for in: their sum, its tax and a fee.
+const CHARGE_LINES_MAX: usize = 3;
 
 /// Whether a document is a bill or a credit note, and neither a scam nor the balance of a running
 /// account.
@@ -64,6 +70,28 @@ pub(super) fn differ_in_seller(document: &Document, other: &Document) -> bool {
     is_exact(document)
         && is_exact(other)
         && compact_reference(&document.author) != compact_reference(&other.author)
+}
+
+/// Whether a bill's figures show that it may ask for what an `earlier` one did, on top of its own
+/// charges. This is arithmetic, so it works in any language, and may be chance.
+pub fn may_carry_over(bill: &Document, earlier: &Document) -> bool {
+    let (Some(owed), Some(carried)) = (bill.owed(), earlier.owed()) else {
+        return false;
+    };
+    let is_next = (1..=CARRIED_WITHIN_DAYS).contains(&days_after(bill, earlier));
+    if !is_next || carried <= Decimal::ZERO || carried >= owed || differ_in_currency(bill, earlier)
+    {
+        return false;
+    }
+
+    let charges = owed - carried;
+    let lines = bill.amount_lines.iter().map(|(amount, _)| *amount);
+    let is_sum_of = |count: usize| {
+        let mut parts = lines.clone().combinations(count);
+        parts.any(|parts| parts.into_iter().sum::<Decimal>() == charges)
+    };
+    bill.amount == Some(charges)
+        || (lines.clone().contains(&carried) && (1..=CHARGE_LINES_MAX).any(is_sum_of))
 }
 
 /// Whether `document` names a bank account that `other` does not.

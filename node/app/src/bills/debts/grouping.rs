@@ -15,9 +15,9 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     comparison::{
-        COMPARED_MAX, FOLLOWS_WITHIN_DAYS, SAME_WITHIN_DAYS, came_in_one_mail, days_after,
-        differ_in_currency, differ_in_seller, has_number, has_same_number, may_be_grouped,
-        names_another_account, refers_to,
+        CARRIED_WITHIN_DAYS, COMPARED_MAX, FOLLOWS_WITHIN_DAYS, SAME_WITHIN_DAYS, came_in_one_mail,
+        days_after, differ_in_currency, differ_in_seller, has_number, has_same_number,
+        may_be_grouped, names_another_account, refers_to,
     },
     is_follow_up,
 };
@@ -29,8 +29,6 @@ use crate::{
 /// A bill with the same number is a new version of an earlier one within this time. Numbers may
 /// begin anew each year.
 const REISSUED_WITHIN_DAYS: i64 = 120;
-/// A bill carries over the balance of the one before within this time, which covers a quarter.
-const CARRIED_WITHIN_DAYS: i64 = 100;
 
 /// The person's decisions on grouping. The id of a document maps to that of another document about
 /// the same debt, or to `None` if it stands alone.

@@ -1,11 +1,13 @@
 //! Finds the debts that may be a part of another, so that the person can be asked.
 //!
 //! Of such a pair, the *whole* is the bill, and the *part* is the document that would join it: the
-//! one that proves less about its sender, or else the later one.
+//! one that proves less about its sender, or else the later one. A bill whose balance the next
+//! one carries over is a part of that one.
 
 use std::collections::HashMap;
 
 use allod_finance::{days_between, row::compact_reference};
+use allod_text::sender_names::name_key;
 use itertools::Itertools;
 use rust_decimal::Decimal;
 
@@ -13,7 +15,8 @@ use super::{
     Debt,
     comparison::{
         COMPARED_MAX, FOLLOWS_WITHIN_DAYS, SAME_WITHIN_DAYS, days_after, differ_in_currency,
-        has_number, has_same_number, may_be_grouped, names_another_account, refers_to,
+        has_number, has_same_number, may_be_grouped, may_carry_over, names_another_account,
+        refers_to,
     },
     grouping::Joins,
     is_follow_up,
@@ -47,7 +50,17 @@ pub fn suggest_joins(debts: &[Debt], is_doubtful: &[bool], joins: &Joins) -> Vec
 
     let mut suggestions = vec![None; debts.len()];
     let mut by_key = HashMap::<Key, Vec<Candidate<'_>>>::new();
+    let mut by_author = HashMap::<String, Vec<Candidate<'_>>>::new();
     for later in candidates {
+        if later.is_plain_bill() {
+            let former = by_author.entry(name_key(&later.bill().author)).or_default();
+            let mut recent = former.iter().rev().take(COMPARED_MAX);
+            if let Some(earlier) = recent.find(|earlier| later.may_replace(earlier, joins)) {
+                suggestions[earlier.index].get_or_insert(later.index);
+            }
+            former.push(later);
+        }
+
         let keys = Key::of(later.bill());
         let similar = keys
             .iter()
@@ -84,6 +97,21 @@ struct Candidate<'d> {
 impl Candidate<'_> {
     fn bill(&self) -> &Document {
         &self.debt.bill
+    }
+
+    fn is_plain_bill(&self) -> bool {
+        let bill = self.bill();
+        bill.category == BILL && !is_follow_up(bill) && !bill.author.is_empty()
+    }
+
+    /// Whether it may carry over the balance of an earlier bill under the same name.
+    fn may_replace(&self, earlier: &Self, joins: &Joins) -> bool {
+        let origin = &self.bill().origin;
+        let is_as_credible = *origin == DocumentOrigin::File || *origin == earlier.bill().origin;
+        is_as_credible
+            && !self.is_doubtful
+            && may_carry_over(self.bill(), earlier.bill())
+            && earlier.may_join(self, joins)
     }
 
     fn has_issuer_of(&self, other: &Self) -> bool {

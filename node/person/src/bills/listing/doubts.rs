@@ -10,7 +10,7 @@ use allod_api::{BillState, DocumentJson};
 
 use super::ListedDocument;
 use crate::bills::{
-    debts::{asked_by, is_follow_up},
+    debts::{asked_by, is_follow_up, may_carry_over},
     document::{Document, DocumentOrigin},
     views::summarize_document,
 };
@@ -41,9 +41,37 @@ pub fn mark(bills: &mut [ListedDocument], suggestions: &[Option<usize>]) {
     pairs.sort_by_key(|(part, _)| !bills[*part].json.is_trusted());
 
     for (part, whole) in pairs {
-        if let Ok([part, whole]) = bills.get_disjoint_mut([part, whole]) {
+        let Ok([part, whole]) = bills.get_disjoint_mut([part, whole]) else {
+            continue;
+        };
+        if may_carry_over(&whole.document, &part.document) {
+            link_carried(part, whole);
+        } else {
             link(part, whole);
         }
+    }
+}
+
+/// Asks whether the `later` bill includes the `earlier` one, unless that was paid before. An unpaid
+/// one then waits, so that it can't count twice. If it was paid since, the later one waits.
+fn link_carried(earlier: &mut ListedDocument, later: &mut ListedDocument) {
+    let issued = later.document.day().unwrap_or_default().to_string();
+    let mut payments = earlier.json.payments.iter();
+    let was_paid_since = payments.any(|payment| payment.date >= issued);
+    let is_unpaid = is_unsettled(&earlier.json);
+    if !later.json.is_trusted() || !(is_unpaid || (was_paid_since && is_unsettled(&later.json))) {
+        return;
+    }
+
+    earlier.json.maybe_part_of = Some(summarize_document(&later.document));
+    later
+        .json
+        .maybe_parts
+        .push(summarize_document(&earlier.document));
+    if is_unpaid {
+        earlier.json.in_doubt = true;
+    } else {
+        later.json.in_doubt = true;
     }
 }
 

@@ -140,3 +140,27 @@ fn a_dollar_and_its_days_are_those_of_her_country_and_stay_open() {
         assert!(bill.open_values.contains(&OpenValue::DayOrder));
     }
 }
+
+#[test]
+fn a_bill_whose_figures_include_the_last_one_asks_and_counts_it_once() {
+    let imported = |document: Document, lines: &[i64]| Document {
+        origin: DocumentOrigin::File,
+        author: "Ondelle".to_owned(),
+        amount_lines: Vec::from_iter(lines.iter().map(|line| ((*line).into(), String::new()))),
+        ..document
+    };
+    let in_doubt = |lines: &[i64], payments: Vec<Transaction>| {
+        let bills = [
+            imported(invoice(0, 20), &[]),
+            imported(invoice(30, 56), lines),
+        ];
+        let listed = paying(payments).list(&bills).documents;
+        Vec::from_iter(listed.iter().map(|bill| bill.json.in_doubt))
+    };
+
+    let carrying = [20, 30, 6, 56];
+    assert_eq!(in_doubt(&carrying, vec![]), [true, false]);
+    assert_eq!(in_doubt(&carrying, vec![quoting(35, "")]), [false, true]);
+    assert_eq!(in_doubt(&carrying, vec![quoting(5, "")]), [false, false]);
+    assert_eq!(in_doubt(&[20, 47, 9, 56], vec![]), [false, false]);
+}
