@@ -22,7 +22,7 @@ use crate::{
     Argument, Lang, Message,
     insights::figures::parse_number,
     locale::{Locale, timestamp_of},
-    senders, typed,
+    typed,
 };
 
 /// Nobody is about to pay a bill that was received, written and due longer ago than this.
@@ -260,11 +260,7 @@ impl<'w> Worded<'w> {
         if is_open(OpenValue::Currency) {
             currency = self.currency.as_deref();
         }
-        messages.extend(senders::terms(
-            is_direct_debit,
-            currency,
-            reading.month_first,
-        ));
+        messages.extend(terms(is_direct_debit, currency, reading.month_first));
         messages
     }
 
@@ -572,6 +568,27 @@ pub(crate) const fn subtype_id(subtype: Subtype) -> &'static str {
         Subtype::Receipt => "documents-category-receipt",
         Subtype::Unread => "documents-category-unread",
     }
+}
+
+/// Says how a sender's bills are read, as far as they don't prove it.
+pub(crate) fn terms(
+    is_direct_debit: Option<bool>,
+    currency: Option<&str>,
+    is_month_first: Option<bool>,
+) -> Vec<Message> {
+    let mut terms = Vec::new();
+    match is_direct_debit {
+        Some(true) => terms.push("senders-terms-automatic".into()),
+        Some(false) => terms.push("senders-terms-by-hand".into()),
+        None => {}
+    }
+    terms.extend(currency.map(|currency| msg!("senders-terms-currency", currency)));
+    match is_month_first {
+        Some(true) => terms.push("senders-terms-month-first".into()),
+        Some(false) => terms.push("senders-terms-day-first".into()),
+        None => {}
+    }
+    terms
 }
 
 /// Writes a list of bank accounts as a bill prints them.

@@ -2,7 +2,10 @@
 
 use allod_api::{OddBillJson, SenderJson, SenderKind, Standing};
 
-use crate::{Message, bills::print_accounts};
+use crate::{
+    Message,
+    bills::{print_accounts, terms},
+};
 
 /// Asks whether a sender is the suggested company, or states the answer.
 #[must_use]
@@ -93,29 +96,7 @@ pub fn evidence(sender: &SenderJson) -> Vec<Message> {
     evidence
 }
 
-/// Says how a sender's bills are read, as far as they don't prove it.
-#[must_use]
-pub fn terms(
-    is_direct_debit: Option<bool>,
-    currency: Option<&str>,
-    is_month_first: Option<bool>,
-) -> Vec<Message> {
-    let mut terms = Vec::new();
-    match is_direct_debit {
-        Some(true) => terms.push("senders-terms-automatic".into()),
-        Some(false) => terms.push("senders-terms-by-hand".into()),
-        None => {}
-    }
-    terms.extend(currency.map(|currency| msg!("senders-terms-currency", currency)));
-    match is_month_first {
-        Some(true) => terms.push("senders-terms-month-first".into()),
-        Some(false) => terms.push("senders-terms-day-first".into()),
-        None => {}
-    }
-    terms
-}
-
-/// The [`terms`] that a yes to this sender confirms.
+/// The terms that a yes to this sender confirms.
 #[must_use]
 pub fn terms_of(sender: &SenderJson) -> Vec<Message> {
     let is_direct_debit = sender.direct_debit_guessed.then_some(sender.direct_debit);

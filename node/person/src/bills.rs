@@ -14,7 +14,6 @@ pub(crate) mod owed;
 pub mod paper_bill;
 mod payment_history;
 mod quota;
-mod readings;
 pub mod routes;
 mod saved_mail;
 pub mod senders;

@@ -475,7 +475,7 @@ fn the_persons_word_makes_a_bill_due_and_what_mail_brought_is_not_undone_by_mist
 }
 
 #[test]
-fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected() {
+fn a_direct_debit_that_is_only_guessed_is_asked_about_and_can_be_corrected() {
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
     let file = world.directory().join("bill.pdf");
@@ -486,10 +486,12 @@ fn a_direct_debit_that_is_only_guessed_keeps_its_reminder_and_can_be_corrected()
     fs::write(&file, bill.plain_pdf()).unwrap();
     ana.run(&format!("import {} --yes", file.display()));
     let id = id(&ana, "W-1");
+    assert_eq!(find(&ana, "W-1")["in_doubt"], true);
+    assert_eq!(ana.items("bill questions").len(), 1);
     ana.run(&format!("bill confirm {id} --yes"));
     let news = today(&ana).concat();
     assert!(
-        news.starts_with("Belvoir Ltd €64.20, probably paid automatically")
+        news.starts_with("1 automatic payment not on a statement yet Belvoir Ltd")
             && !news.contains("unchecked"),
         "{news}"
     );

@@ -1,8 +1,9 @@
 //! Compares two statements: which payments pair, and whether that shows one account.
 //!
-//! They are of one account if they name the same, or if they share several payments and everything
-//! on their shared days pairs. If only some payments pair, or equal amounts a few days apart stay
-//! unpaired, there is a doubt. Otherwise they have nothing to do with each other.
+//! They are of one account if they name the same or share a bank's id, or if they share several
+//! payments and everything on their shared days pairs. If only some payments pair, or equal amounts
+//! a few days apart stay unpaired, there is a doubt. Otherwise they have nothing to do with each
+//! other.
 
 use std::{
     collections::{BTreeSet, HashMap},
@@ -212,7 +213,14 @@ impl<'s> Comparison<'s> {
 
     fn shows_same_account(&self, is_paired: &[bool]) -> bool {
         let has = |evidence| self.pairs.iter().any(|pair| pair.evidence == evidence);
-        if has(Evidence::Answer) || self.new.names_account_of(self.old) == Some(true) {
+        let shares_bank_id = self.pairs.iter().any(|pair| {
+            let (new, old) = self.entries_of(*pair);
+            pair.is_exact() && !new.bank_id().is_empty() && new.bank_id() == old.bank_id()
+        });
+        if has(Evidence::Answer)
+            || shares_bank_id
+            || self.new.names_account_of(self.old) == Some(true)
+        {
             return true;
         }
 
@@ -229,7 +237,7 @@ impl<'s> Comparison<'s> {
         let is_new_complete = self.is_complete(self.new, self.old, &is_new_exact, is_lenient);
 
         // The same file may have payments that the person has removed.
-        let is_known = has(Evidence::Identity) || has(Evidence::BankId);
+        let is_known = has(Evidence::Identity);
         let is_same_file = is_known && self.new.file() == self.old.file();
         let is_enough =
             exact_count >= SEVERAL || (is_known && (is_continued || self.has_similar_name()));
@@ -277,8 +285,18 @@ struct Pairing<'s> {
 impl<'s> Pairing<'s> {
     fn run(mut self) -> Vec<Pair> {
         self.pair_by_key(Evidence::Answer, Entry::identity, Entry::other_identity);
-        self.pair_by_key(Evidence::Identity, Entry::identity, Entry::identity);
         self.pair_by_key(Evidence::BankId, Entry::bank_id, Entry::bank_id);
+        self.pair_by_key(Evidence::Identity, Entry::identity, Entry::identity);
+
+        self.pairs.retain_mut(|pair| {
+            let new = &self.new.entries[pair.new];
+            let old = &self.old.entries[pair.old];
+            if pair.evidence == Evidence::BankId && new.identity() == old.identity() {
+                pair.evidence = Evidence::Identity;
+            }
+            // Only its reader knows whether another reference makes an equal row another payment.
+            pair.evidence != Evidence::Identity || !new.has_other_bank_id_than(old)
+        });
 
         let is_alike =
             |new: &Entry, old: &Entry| new.has_payee_of(old) && !new.has_other_bank_id_than(old);

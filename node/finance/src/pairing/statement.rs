@@ -22,7 +22,7 @@ use crate::{
 pub(super) const NEAR_DAYS: i64 = 5;
 /// The fields in which a bank gives a payment's id.
 const BANK_ID_FIELDS: [&str; 3] = ["fitid", "bank_reference", "source_id"];
-/// A shorter id is a position in its download, or a filler.
+/// A shorter id is a position in its download.
 const NUMBER_MIN_CHARS: usize = 5;
 
 /// Collects rows, and groups them by file and account.
@@ -97,7 +97,7 @@ impl Statements {
             index,
             id: row.id.clone(),
             other_id: text(OTHER_ID),
-            bank_ids: BANK_ID_FIELDS.map(text),
+            bank_ids: BANK_ID_FIELDS.map(|field| read_bank_id(row, field)),
             day,
             amount,
             currency: normalise_currency(row.short_text("currency")),
@@ -223,20 +223,20 @@ impl Entry {
     /// The id that its bank gave it, or an empty text.
     pub(super) fn bank_id(&self) -> &str {
         let mut ids = self.bank_ids.iter();
-        ids.find(|id| is_bank_id(id)).map_or("", String::as_str)
+        ids.find(|id| !id.is_empty()).map_or("", String::as_str)
     }
 
     /// Whether its id stays the same when it is booked. A bank's reference counts only with its day
     /// and amount.
     pub(super) fn has_lasting_id(&self) -> bool {
         let [fitid, _, source_id] = &self.bank_ids;
-        is_bank_id(fitid) || is_bank_id(source_id)
+        !fitid.is_empty() || !source_id.is_empty()
     }
 
     /// Whether the two have different ids in the same field.
     pub(super) fn has_other_bank_id_than(&self, other: &Self) -> bool {
         let mut ids = self.bank_ids.iter().zip(&other.bank_ids);
-        ids.any(|(ours, theirs)| is_bank_id(ours) && is_bank_id(theirs) && ours != theirs)
+        ids.any(|(ours, theirs)| !ours.is_empty() && !theirs.is_empty() && ours != theirs)
     }
 
     /// Whether the two may be in the same currency. A file often names none.
@@ -289,7 +289,13 @@ fn without_day(id: &str) -> &str {
     }
 }
 
-/// Fillers such as `NONREF` and `000000` have no digit but 0.
-fn is_bank_id(text: &str) -> bool {
-    text.len() >= NUMBER_MIN_CHARS && text.contains(|letter| matches!(letter, '1'..='9'))
+/// A field's text if it identifies a payment, or else an empty one. Fillers such as `NONREF` and
+/// `000000` have no digit but 0.
+fn read_bank_id(row: &Row, field: &str) -> String {
+    let text = row.short_text(field);
+    let is_position = field != "bank_reference" && text.len() < NUMBER_MIN_CHARS;
+    if is_position || !text.contains(|letter| matches!(letter, '1'..='9')) {
+        return String::new();
+    }
+    text.to_owned()
 }

@@ -16,7 +16,6 @@ mod payment_part;
 mod pdf;
 mod rows;
 mod signed;
-mod sums;
 
 use std::{collections::BTreeMap, path::Path};
 
@@ -40,11 +39,11 @@ use sha2::{Digest, Sha256};
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::confined::*;
 pub use self::guess::mail::{is_about_money, is_named_like_invoice, looks_like_bill};
+use self::{guess::sums::Sums, payment_part::PaymentPart, rows::Row};
 pub(super) use self::{
     invoice::{is_cii, is_facturae, is_fattura_pa, is_ubl},
     signed::signed_content,
 };
-use self::{payment_part::PaymentPart, rows::Row, sums::Sums};
 pub use super::limits::DOCUMENT_MAX_BYTES;
 use super::{
     EncodedImport, Hints, ImportError, ImportItem, Imported, LooksLike, Notes,

@@ -131,7 +131,11 @@ fn question(doubt: Doubt) -> NodeRefusal {
         count: count as u64,
         file,
         day: example.day.to_string(),
-        payee: example.payee,
+        payee: if example.payee.is_empty() {
+            "?".to_owned()
+        } else {
+            example.payee
+        },
         amount: format!(
             "{} {}",
             format_with_cents(example.amount.abs()),

@@ -23,8 +23,8 @@ use super::{
     debts::Joins,
     document::{Confirmations, Document, DocumentOrigin, OTHER, PAID_BY_HAND, parse_amount},
     earlier_answers::EarlierAnswers,
+    listing::readings::{self, Answer},
     listing::{ListedDocument, load_listing},
-    readings::{self, Answer},
 };
 use crate::{companies::stored_record, excerpt};
 

@@ -4,6 +4,7 @@
 //! The cache is attached to the books, so locking the node drops it.
 
 pub(super) mod doubts;
+pub(super) mod readings;
 
 use std::{
     cmp::Reverse,
@@ -41,7 +42,7 @@ use super::{
     identity,
     payment_history::{self, Statements},
     payment_matching::{Evidence, Ledger},
-    readings, transfer,
+    transfer,
     views::{self, StateContext},
 };
 use crate::{

@@ -22,9 +22,9 @@ use super::{
     document::{Confirmations, Document, DocumentOrigin, parse_amount, words_of},
     fraud_warnings::find_first,
     identity::accepted_key,
+    listing::readings::{self, Answer},
     listing::{self, ListedDocument, Listing},
     owed,
-    readings::{self, Answer},
 };
 use crate::{
     companies::{

@@ -266,7 +266,8 @@ fn a_mail_without_a_readable_bill_gives_a_guess_a_notice_or_its_name() {
     assert!(
         bills.len() == 1
             && bills[0]["amount"] == "19.99"
-            && bills[0]["guessed"].to_string().contains("amount")
+            && bills[0]["guessed"].to_string().contains("category")
+            && bills[0]["reading"].is_null()
     );
 
     let screen = read(

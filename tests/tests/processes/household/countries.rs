@@ -64,8 +64,9 @@ fn write_mail(head: &str, text: &str, is_attached: bool) -> Vec<u8> {
 /// instalments, what is paid automatically, and what leaves the account in the next 30 days.
 ///
 /// `demands` has the amounts of the bills that ask for a transfer although their company collects
-/// its money. Those are red until she has checked them.
-fn sum_up(household: &str, demands: &[&str]) -> [String; 4] {
+/// its money. Those are red until she has checked them. `asked` has the amounts that nothing
+/// confirms.
+fn sum_up(household: &str, demands: &[&str], asked: &[&str]) -> [String; 4] {
     let server = MailServer::start(&[ANA]);
     let world = World::new(Engine::Sled);
     let ana = world.person("ana");
@@ -93,6 +94,14 @@ fn sum_up(household: &str, demands: &[&str]) -> [String; 4] {
         ana.run(&format!("bill sender {id} --confirm --yes"));
     }
 
+    let mut questioned = ana.items("bill list");
+    questioned.retain(|bill| !bill["reading"].is_null());
+    let amounts = questioned.iter().map(|bill| text_of(&bill["left"]));
+    assert_eq!(Vec::from_iter(amounts), asked);
+    for bill in &questioned {
+        ana.run(&format!("bill correct {}", text_of(&bill["document"])));
+    }
+
     let mut doubted = ana.items("bill list");
     doubted.retain(|bill| bill["in_doubt"] == true);
     let amounts = Vec::from_iter(doubted.iter().map(|bill| text_of(&bill["left"])));
@@ -117,18 +126,18 @@ fn sum_up(household: &str, demands: &[&str]) -> [String; 4] {
 
 #[test]
 fn a_british_household_pays_only_its_roofer_and_its_dentist_by_hand() {
-    let sums = sum_up(include_str!("britain.txt"), &[]);
+    let sums = sum_up(include_str!("britain.txt"), &[], &["214.60"]);
     assert_eq!(sums, ["775.00", "95.00", "538.10", "1219.10"]);
 }
 
 #[test]
 fn an_american_household_pays_half_a_tax_its_water_and_a_clinic_by_hand() {
-    let sums = sum_up(include_str!("united_states.txt"), &[]);
+    let sums = sum_up(include_str!("united_states.txt"), &[], &[]);
     assert_eq!(sums, ["2408.43", "-", "608.27", "687.52"]);
 }
 
 #[test]
 fn a_german_household_pays_a_balance_a_quarters_tax_and_an_electrician_by_hand() {
-    let sums = sum_up(include_str!("germany.txt"), &["84.20"]);
+    let sums = sum_up(include_str!("germany.txt"), &["84.20"], &["368.90"]);
     assert_eq!(sums, ["556.10", "-", "2767.79", "946.99"]);
 }

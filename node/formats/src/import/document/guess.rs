@@ -8,6 +8,7 @@ mod details;
 mod instalments;
 pub(super) mod labels;
 pub(super) mod mail;
+pub(super) mod sums;
 pub(super) mod terms;
 #[cfg(test)]
 mod tests;
@@ -21,11 +22,10 @@ use allod_protocol::model::value::{Date, Decimal};
 use allod_text::{account, vocabulary::WORDS};
 use itertools::Itertools;
 
-use self::{collection::Collection, labels::Role, values::Money};
+use self::{collection::Collection, labels::Role, sums::Sums, values::Money};
 use super::{
     Category, Details, DocumentContent, OtherDays,
     rows::{self, Cell, Row},
-    sums::Sums,
     with_checked_amount,
 };
 use crate::import::cell_parsing::parse_plain_number;

@@ -5,8 +5,8 @@ use allod_api::{BillState, OpenValue, Subtype};
 use super::{COMPANY, Household, day, debit, due_on, further, invoice, shown};
 use crate::bills::{
     document::{Confirmations, Document, DocumentOrigin, OtherDays, PAID_BY_HAND},
+    listing::readings::apply_answers,
     owed::sum_up,
-    readings::apply_answers,
     tests::HIS,
     transaction::Transaction,
 };

@@ -19,10 +19,10 @@ use allod_text::{
 use itertools::Itertools;
 use rust_decimal::Decimal;
 
-use super::{
+use super::ListedDocument;
+use crate::bills::{
     debts::Debt,
     document::{BILL, CREDIT_NOTE, Confirmations, Document, OTHER, OtherDays},
-    listing::ListedDocument,
     payment_matching::Ledger,
 };
 use crate::companies::sender_answers::digest;

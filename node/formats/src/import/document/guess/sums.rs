@@ -9,13 +9,13 @@ use allod_protocol::model::value::Decimal;
 use itertools::Itertools;
 
 use super::{
-    AMOUNT_LINES_MAX, Category, DocumentContent,
-    guess::{
-        labels::{Role, has_any_word, has_role, split_sentences},
-        values::find_amounts_among_dates,
-    },
+    labels::{Role, has_any_word, has_role, split_sentences},
+    values::find_amounts_among_dates,
 };
-use crate::import::cell_parsing::parse_plain_number;
+use crate::import::{
+    cell_parsing::parse_plain_number,
+    document::{AMOUNT_LINES_MAX, Category, DocumentContent},
+};
 
 // The words are in lower case without accents. One that ends with `*` is the beginning of a word.
 const TAXES: &str = "vat tax taxes gst hst pst tva mwst ust umsatzsteuer mehrwertsteuer btw iva";
@@ -46,7 +46,7 @@ struct Entry {
 }
 
 /// The amounts of a bill, in the order of reading.
-pub(super) struct Sums {
+pub(in crate::import::document) struct Sums {
     lines: Vec<String>,
     entries: Vec<Entry>,
     /// Each amount before tax, with its tax at a rate that the bill prints.
@@ -56,7 +56,7 @@ pub(super) struct Sums {
 }
 
 impl Sums {
-    pub(super) fn of(text: &str) -> Self {
+    pub(in crate::import::document) fn of(text: &str) -> Self {
         let split = |line: &str| {
             if line.contains('\t') {
                 vec![line.to_owned()]
@@ -97,7 +97,7 @@ impl Sums {
 
     /// Notes on a bill whether its text confirms what it asks for, and the line of each amount. If
     /// the lines below that amount go on to another sum, the bill gets that one.
-    pub(super) fn check(&self, bill: &mut DocumentContent) {
+    pub(in crate::import::document) fn check(&self, bill: &mut DocumentContent) {
         let Some(guessed) = bill.payable.or(bill.amount).and_then(Decimal::millionths) else {
             return;
         };
