@@ -172,11 +172,12 @@ impl Unwrapped {
         };
 
         // The headers of a signed mail stand outside its signature, and all else inside.
-        let mut parts = mail.root().parts();
-        let signed = parts.find(|part| mime::media_type(*part).ends_with("pkcs7-mime"));
-        let content = signed
-            .filter(|_| mail.root().parts().count() == 1)
-            .and_then(|part| signed_content(&part.decoded()));
+        let content = match Vec::from_iter(mail.root().parts())[..] {
+            [only] if mime::media_type(only).ends_with("pkcs7-mime") => {
+                signed_content(&only.decoded())
+            }
+            _ => None,
+        };
         let inner = content.as_deref().and_then(mime::parse);
         let body = inner.as_ref().unwrap_or(&mail);
 

@@ -255,7 +255,11 @@ impl Export {
             other_entries: self.other_entries,
             unreadable: self.unreadable.largest_first(),
             stopped_at: (!self.is_complete).then_some((self.item_count.max(1), self.is_full)),
-            exported: self.exported.filter(|_| self.is_complete),
+            exported: if self.is_complete {
+                self.exported
+            } else {
+                None
+            },
         }
     }
 }
