@@ -306,16 +306,18 @@ async fn take_own_card(
     format: Format,
     records: &mut Records,
 ) -> Reply<Option<command::ImportItem>> {
-    let known_details = load_own_details(api).await?;
-    match own_card::find_own_card(format, records, &known_details) {
-        Ok(index) => Ok(Some(command::ImportItem {
-            record: allod_protocol::model::postal::home(),
-            ..records.remove(index)
-        })),
-        // The export of a home without own details still has its corrections, letters and rules.
-        Err(failure) if format == Format::Allod && failure.id == "node-no-own-card" => Ok(None),
-        Err(failure) => Err(failure),
+    // The export of a home without own details still has its corrections, letters and rules.
+    let own_path = allod_protocol::model::postal::home();
+    if format == Format::Allod && records.iter().all(|item| item.record != own_path) {
+        return Ok(None);
     }
+
+    let known_details = load_own_details(api).await?;
+    let index = own_card::find_own_card(format, records, &known_details)?;
+    Ok(Some(command::ImportItem {
+        record: own_path,
+        ..records.remove(index)
+    }))
 }
 
 /// Refuses a file that contradicts the stored values.
