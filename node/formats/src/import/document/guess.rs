@@ -39,19 +39,9 @@ const NAME_WORDS_MAX: usize = 6;
 /// These words also head a list of appointments, or a summary of the last bill.
 const VAGUE_REMINDERS: [&str; 3] = ["reminder", "rappel", "herinnering"];
 /// What a company calls the balance of an account that runs on from one statement to the next.
-const RUNNING_BALANCES: [&str; 11] = [
-    " in credit ",
-    " new balance ",
-    " account balance ",
-    " current balance ",
-    " closing balance ",
-    " credit balance ",
-    " your balance ",
-    " kontostand ",
-    " neuer saldo ",
-    " aktueller saldo ",
-    " nouveau solde ",
-];
+const RUNNING_BALANCES: &str = "balance kontostand saldo solde";
+/// A balance with one of these is paid out.
+const PAYOUTS: &str = "due refund* pay* rembours* payer auszahl* erstatt*";
 /// A larger percentage near the word is the tax.
 const DISCOUNT_MAX_PERCENT: i128 = 5;
 /// The legal forms with which the name of a company ends, without their points.
@@ -455,7 +445,7 @@ impl<'r> LabelledRows<'r> {
             total.amount
         };
         let payable = self
-            .remaining_amount(&text)
+            .remaining_amount(&text, total.amount)
             .filter(|rest| *rest != total.amount && (!is_credit || *rest == Decimal::new(0, 0)));
         let due = self.labelled_due_dates().find(|due| Some(*due) >= date);
         let former = self.largest_amount(&[Role::Former]);
@@ -506,14 +496,15 @@ impl<'r> LabelledRows<'r> {
     /// The amount that is left to pay, according to the document's labels. It is zero if the
     /// document is marked as paid, and negative if the company owes a refund. Returns `None` if no
     /// label gives it.
-    fn remaining_amount(&self, text: &str) -> Option<Decimal> {
-        if collection::says_paid(text) {
-            return Some(Decimal::new(0, 0));
-        }
-
+    fn remaining_amount(&self, text: &str, total: Decimal) -> Option<Decimal> {
         let stated = self
             .largest_amount(&[Role::Left])
             .or_else(|| self.largest_amount(&[Role::Payable]));
+        let leaves_a_part = stated.is_some_and(|stated| stated.amount != total);
+        if collection::says_paid(text, total) && !leaves_a_part {
+            return Some(Decimal::new(0, 0));
+        }
+
         match stated {
             Some(stated) => Some(stated.amount),
             None => Some(as_negative(self.largest_amount(&[Role::Refund])?.amount)),
@@ -818,8 +809,11 @@ fn is_running_credit(content: &DocumentContent) -> bool {
     let balance = content.payable.or(content.amount);
     let states_balance = |line: &str| {
         let amounts = values::find_amounts_among_dates(line);
-        amounts.iter().any(|money| Some(money.amount) == balance)
-            && labels::has_phrase(line, &RUNNING_BALANCES)
+        let is_running = labels::has_any_word(line, RUNNING_BALANCES)
+            || labels::has_phrase(line, &[" in credit "]);
+        is_running
+            && !labels::has_any_word(line, PAYOUTS)
+            && amounts.iter().any(|money| Some(money.amount) == balance)
     };
     balance.is_some_and(|balance| balance.is_negative()) && content.text.lines().any(states_balance)
 }

@@ -5,11 +5,14 @@
 
 use std::ops::Range;
 
+use allod_protocol::model::value::Decimal;
+
 use super::{
     labels::{
         self, Role, has_any_word, has_phrase, has_role, is_listed, split_passages, split_words,
     },
-    values::{self, Money},
+    transfer::ends_collection,
+    values,
 };
 
 // The words are in lower case without accents. One that ends with `*` is the beginning of a word.
@@ -22,18 +25,6 @@ const CONDITIONS: &str = "if unless until once should sofern falls wenn soweit s
 /// A condition with one of these holds while the reader does nothing.
 const DOING_NOTHING: &str = "cancel happy nothing renew continue hear kundig* resili*";
 const PENALTIES: &str = "late interest penalt* surcharge verzug* mahngebuhr* saumnis* penalit*";
-const FAILURES: &str = "failed unable unsuccessful returned declined bounced cancelled canceled \
-    couldn rucklastschrift* zuruckgegeben fehlgeschlagen widerrufen rejet*";
-const INABILITIES: [&str; 6] = [
-    " could not ",
-    " couldn t ",
-    " unable to ",
-    " not able to ",
-    " pas pu ",
-    " weren t able to ",
-];
-const COLLECTING: &str = "collect* debit* charge charged withdraw* eingezogen einziehen abgebucht \
-    abbuchen eingelost einlosen lastschrift* prelev*";
 const NEGATIONS: &str = "not no off inactive nicht nichts kein* pas";
 /// A negation before one of these is about that word, as in "do not pay".
 const NEGATED_ALONE: &str = "pay need action payment earlier sooner later";
@@ -48,16 +39,10 @@ const REQUESTS: [&str; 9] = [
     " veuillez regler ",
     " veuillez payer ",
 ];
-/// A "balance carried forward" without one of these is that of the last bill.
-const CARRYING_FORWARD: [&str; 5] = [
-    " ll carry ",
-    " will carry ",
-    " will be carried forward ",
-    " will be carried over ",
-    " ll be carried forward ",
-];
 /// A negation applies to a label that is at most this many words away.
 const NEGATION_REACH_WORDS: usize = 3;
+/// A longer passage is a table or small print.
+const STATEMENT_MAX_BYTES: usize = 600;
 
 /// How a bill is paid, according to its words.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,11 +57,10 @@ pub(super) enum Collection {
 /// A request for a transfer wins over a direct debit, which is then that of the coming instalments.
 /// A mere "please pay" does not, since forms print it on every bill.
 pub(super) fn read(text: &str) -> Collection {
-    let mut statements = split_passages(text);
-    statements.retain(|passage| !is_hypothetical(passage));
+    let statements = find_statements(text);
     let has = |test: fn(&str) -> bool| statements.iter().any(|passage| test(passage));
 
-    if has(|passage| affirms(passage, Role::Transfer)) || has(reports_failure) {
+    if has(|passage| affirms(passage, Role::Transfer)) || has(ends_collection) {
         Collection::ByHand
     } else if has(announces_debit) {
         Collection::Automatic
@@ -87,66 +71,50 @@ pub(super) fn read(text: &str) -> Collection {
     }
 }
 
-/// Whether a statement says that its balance goes on the next one, while a direct debit runs.
+/// The sentences of a text that are about this bill as it is.
+fn find_statements(text: &str) -> Vec<String> {
+    let mut passages = split_passages(text);
+    passages.retain(|passage| passage.len() <= STATEMENT_MAX_BYTES && !is_hypothetical(passage));
+    passages
+}
+
+/// Whether a statement says that its balance goes on the next one, while a direct debit runs. A
+/// "balance carried forward" without "will" is that of the last bill.
 pub(super) fn carries_balance_forward(text: &str) -> bool {
-    let carries = |passage: &String| {
-        has_phrase(passage, &CARRYING_FORWARD)
-            && has_any_word(passage, "balance")
-            && !is_hypothetical(passage)
-    };
+    let carries = |passage: &String| has_all(passage, &["ll will", "carry carried", "balance"]);
     read(text) != Collection::ByHand
         && has_role(text, Role::Mandate)
-        && split_passages(text).iter().any(carries)
+        && find_statements(text).iter().any(carries)
 }
 
-/// Whether a text states that its bill is paid, unlike "ours until paid in full".
-pub(super) fn says_paid(text: &str) -> bool {
-    let states = |passage: &String| affirms(passage, Role::Paid) && !is_hypothetical(passage);
-    split_passages(text).iter().any(states)
-}
-
-/// The amount in the first sentence that asks for one, as in "please pay £80".
-pub(super) fn find_demand(text: &str) -> Option<Money> {
-    let is_demand = |passage: &&String| {
-        let is_asked = has_phrase(passage, &REQUESTS) || affirms(passage, Role::Transfer);
-        (is_asked || has_phrase(passage, &[" is due "])) && !is_hypothetical(passage)
+/// Whether a text states that its bill is paid. A sentence with another amount than the `total` is
+/// about a deposit.
+pub(super) fn says_paid(text: &str, total: Decimal) -> bool {
+    let states = |passage: &String| {
+        let amounts = values::find_amounts_among_dates(passage);
+        affirms(passage, Role::Paid) && amounts.iter().all(|money| money.amount == total)
     };
-    split_passages(text)
-        .iter()
-        .filter(is_demand)
-        .flat_map(|passage| values::find_amounts_among_dates(passage))
-        .find(|money| money.currency.is_some())
+    find_statements(text).iter().any(states)
+}
+
+/// Whether a sentence asks for money, as "please pay £80" does.
+pub(super) fn is_demand(sentence: &str) -> bool {
+    let is_asked = has_phrase(sentence, &REQUESTS) || affirms(sentence, Role::Transfer);
+    (is_asked || has_phrase(sentence, &[" is due "])) && !is_hypothetical(sentence)
 }
 
 /// Whether a sentence says that the money is taken automatically.
 pub(super) fn announces_debit(sentence: &str) -> bool {
     let names_mandate = affirms(sentence, Role::Mandate) && has_any_word(sentence, AFFIRMING);
     let is_offer = has_role(sentence, Role::Mandate) && has_any_word(sentence, OFFERING);
-    let is_stated = affirms(sentence, Role::Collected) || names_mandate || takes_money(sentence);
-    is_stated && !is_offer && !is_hypothetical(sentence) && !reports_failure(sentence)
+    let takes_money = has_all(sentence, &["we", "ll will", "take", "from", "account card"]);
+    let is_stated = affirms(sentence, Role::Collected) || names_mandate || takes_money;
+    is_stated && !is_offer && !is_hypothetical(sentence) && !ends_collection(sentence)
 }
 
-/// Whether a sentence has the form of "we'll take £31 from your account".
-fn takes_money(sentence: &str) -> bool {
-    ["we", "ll will", "take", "from", "account card"]
-        .iter()
-        .all(|words| has_any_word(sentence, words))
-}
-
-fn reports_failure(sentence: &str) -> bool {
-    let is_small_print = has_any_word(sentence, "any each subject per");
-    let has_failed = has_role(sentence, Role::Mandate) && has_any_word(sentence, FAILURES);
-    (has_failed || could_not_collect(sentence)) && !is_small_print
-}
-
-/// Whether a sentence has the form of "the amount could not be collected".
-fn could_not_collect(sentence: &str) -> bool {
-    let clause_has = |clause: &str| {
-        let was_unable = has_any_word(clause, "konnte konnten") && has_any_word(clause, "nicht")
-            || has_phrase(clause, &INABILITIES);
-        was_unable && has_any_word(clause, COLLECTING)
-    };
-    sentence.split([',', ';']).any(clause_has)
+/// Whether a sentence has a word of each list.
+fn has_all(sentence: &str, lists: &[&str]) -> bool {
+    lists.iter().all(|words| has_any_word(sentence, words))
 }
 
 /// Whether a sentence is about what would happen in another case.

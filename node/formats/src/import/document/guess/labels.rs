@@ -10,8 +10,6 @@ use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
 const WORDS_MAX: usize = 5;
 /// A line of at least this length that ends no sentence was wrapped.
 const WRAPPED_LINE_MIN_BYTES: usize = 55;
-/// A longer passage is a table or small print.
-const PASSAGE_MAX_BYTES: usize = 600;
 
 static ROLES: LazyLock<HashMap<String, Role>> = LazyLock::new(|| {
     let lists: HashMap<Role, Vec<String>> =
@@ -169,7 +167,7 @@ pub(super) fn split_passages(text: &str) -> Vec<String> {
     passages
         .iter()
         .flat_map(|passage| split_sentences(passage))
-        .filter(|sentence| !sentence.is_empty() && sentence.len() <= PASSAGE_MAX_BYTES)
+        .filter(|sentence| !sentence.is_empty())
         .collect()
 }
 

@@ -74,15 +74,16 @@ fn find_announced_payment(sheet: &LabelledRows<'_>, text: &str) -> Option<Money>
         return None;
     }
     if !is_automatic {
-        return collection::find_demand(text);
+        return find_price_in(text, collection::is_demand);
     }
+    find_price_in(text, collection::announces_debit)
+        .or_else(|| find_price_in(text, |sentence| has_any_word(sentence, COMING_PAYMENTS)))
+}
 
-    let prices = |sentence: String| find_prices(&sentence).into_iter().next();
-    let mut debits = sentences(text).filter(|sentence| collection::announces_debit(sentence));
-    let mut renewals = sentences(text).filter(|sentence| has_any_word(sentence, COMING_PAYMENTS));
-    debits
-        .find_map(prices)
-        .or_else(|| renewals.find_map(prices))
+/// The first price in a sentence that passes the `test`.
+fn find_price_in(text: &str, test: impl Fn(&str) -> bool) -> Option<Money> {
+    let mut passing = sentences(text).filter(|sentence| test(sentence));
+    passing.find_map(|sentence| find_prices(&sentence).into_iter().next())
 }
 
 /// Whether the subject of a private person's mail, or the name of a file in it, makes it look like
@@ -203,7 +204,7 @@ fn read_in_one_order(
         .or_else(|| find_billed_amount(text))
         .or_else(|| sheet.total())
         .or(demanded)
-        .or_else(|| collection::find_demand(text));
+        .or_else(|| find_price_in(text, collection::is_demand));
     let Some(total) = total else {
         if category == Category::CreditNote
             && let Some(credit) = sheet.as_credit_without_amount(text)
@@ -249,7 +250,7 @@ fn find_demanded_amount(text: &str) -> Option<Money> {
     {
         return None;
     }
-    sentences(text).find_map(|sentence| find_prices(&sentence).into_iter().next())
+    find_prices(text).into_iter().next()
 }
 
 /// Whether a sentence says "your bill" or the like, with an amount.
@@ -373,9 +374,7 @@ pub(super) fn find_notice_in_letter<'h>(
 
 /// The first amount in a sentence that speaks of monthly payments.
 pub(super) fn find_monthly_amount(text: &str) -> Option<Money> {
-    sentences(text)
-        .filter(|sentence| has_any_word(sentence, MONTHLY))
-        .find_map(|sentence| find_prices(&sentence).into_iter().next())
+    find_price_in(text, |sentence| has_any_word(sentence, MONTHLY))
 }
 
 /// Whether a subject announces that a price or a contract changes, and is not advertising.

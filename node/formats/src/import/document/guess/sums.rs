@@ -113,7 +113,10 @@ impl Sums {
             // Any other addition may be a fee for paying late, and a deduction may be a discount.
             let is_reminder = bill.subtype == Some(Subtype::Reminder);
             let is_with_tax = self.is_tax(sum - asked, sum);
-            is_plain = sum > asked && (is_reminder || is_with_tax);
+            let is_labelled =
+                |position: usize| has_role(&self.lines[self.entries[position].line], Role::Payable);
+            let follows_balance = bill.payable.is_some() && self.positions_of(sum).any(is_labelled);
+            is_plain = sum > asked && (is_reminder || is_with_tax || follows_balance);
 
             let amount = Some(to_decimal(sum));
             if is_with_tax && bill.payable.is_none() {
@@ -335,6 +338,9 @@ mod tests {
             "Total TTC\t86,40 €\nHT\t72,00\nTVA 20 %\t14,40\nIndemnité de recouvrement : 40 €",
             "Total\t€86.40",
             "Summe\t72,00\nMwSt.\t14,40\nEndtotal\t86,40",
+            "Arbeit\t80,--\nMaterial\t6,40\nSumme\t86,40",
+            "Summe\t984,00\nBezahlt\t-920,00\nNachzahlung\t64,00\nTeilbetrag\t22,40\nZu zahlen\t86,40",
+            "Total\t136.40\nA deposit of 50.00 has been paid.\nBalance due\t86.40",
         ] {
             assert_eq!(asked(&format!("Invoice\n{lines}")), "86.4", "{lines}");
         }
@@ -349,6 +355,10 @@ mod tests {
                 "70?",
             ),
             ("Oars\t120.00\nTotal\t120.00\nAcompte 20 %\t24.00", "120?"),
+            (
+                "Summe\t120,00\nAnzahlung von 50,00 dankend erhalten",
+                "120?",
+            ),
             ("Last year\t99.00\nTotal\t120.00", "120?"),
         ] {
             assert_eq!(asked(&format!("Invoice\n{lines}")), expected, "{lines}");

@@ -4,9 +4,8 @@
 //! is no demand. A demand tells the reader to send money, or says that the usual way has ended.
 
 use allod_text::account::{self, Account};
-use itertools::Itertools;
 
-use super::labels::{has_any_word, has_phrase, split_sentences, split_words};
+use super::labels::{has_any_word, has_phrase, split_passages, split_sentences, split_words};
 
 // The words are in lower case without accents. One that ends with `*` is the beginning of a word.
 const TRANSFERS: &str = "transfer wire bacs chaps faster zelle venmo cashapp interac moneygram \
@@ -26,10 +25,11 @@ const COLLECTING: &str = "debit* dd autopay auto automatic* autodraft draft* man
     lastschrift* rucklastschrift* mandat* abbuch* abgebucht buchen eingezogen einzieh* einzug* \
     ziehen prelev* incasso* geincasseerd afgeschreven domicilia* addebit*";
 const INSTALMENTS: &str = "instalment* installment* abschlag* raten mensualit* echeancier";
-const ENDING: &str = "fail* declined rejected returned bounced unable could couldn cannot \
-    unsuccessful suspended paused cancelled canceled unavailable longer fehlgeschlagen \
+const ENDING: &str = "fail* declined rejected returned bounced unable couldn weren cannot \
+    unsuccessful suspended paused cancelled canceled unavailable longer fehlgeschlagen widerrufen \
     rucklastschrift* zuruckgebucht zuruckgegeben ausgesetzt eingestellt konnte* gescheitert \
-    rejete echoue echec suspendu mislukt";
+    rejet* echoue echec suspendu mislukt";
+const SMALL_PRINT: &str = "any each subject per fee fees charge charges gebuhr* frais";
 const CHANGING: &str = "new changed updated switched moved neue* geandert* gewechselt nouveau \
     nouvel* change nieuw*";
 const BANKS: &str = "bank banking bankverbindung konto kontodaten iban rib bancaire*";
@@ -113,27 +113,11 @@ fn asks_for_transfer(text: &str, names_account: bool) -> bool {
 pub(in crate::import::document) fn demands_transfer(text: &str, names_account: bool) -> bool {
     let has_destination = names_account || has_any_word(text, TRANSFERS);
     has_destination
-        && sentences(text).iter().any(|sentence| {
+        && split_passages(text).iter().any(|sentence| {
             orders_transfer(sentence)
                 || ends_collection(sentence)
                 || names_account && announces_new_account(sentence)
         })
-}
-
-/// The sentences of a text. A line that begins with a capital ends the one before, unless that is
-/// long enough to have been wrapped.
-fn sentences(text: &str) -> Vec<String> {
-    const WRAPPED_MIN_BYTES: usize = 55;
-
-    let mut joined = String::new();
-    let mut is_wrapped = false;
-    for line in text.lines() {
-        let continues = line.starts_with(char::is_lowercase) || is_wrapped && !line.is_empty();
-        joined.push(if continues { ' ' } else { '\n' });
-        joined.push_str(line);
-        is_wrapped = line.len() >= WRAPPED_MIN_BYTES;
-    }
-    joined.lines().flat_map(split_sentences).collect_vec()
 }
 
 /// Whether a sentence is like "Please transfer the amount", and unlike "If you don't pay by direct
@@ -164,11 +148,15 @@ fn has_amount(clause: &str) -> bool {
 }
 
 /// Whether a sentence is like "We could not collect your direct debit".
-fn ends_collection(sentence: &str) -> bool {
-    has_any_word(sentence, COLLECTING)
-        && has_any_word(sentence, ENDING)
+pub(super) fn ends_collection(sentence: &str) -> bool {
+    let is_of_collection = has_any_word(sentence, COLLECTING)
+        || has_any_word(sentence, "card withdraw* eingelost einlosen");
+    let has_failed = has_any_word(sentence, ENDING)
+        || has_phrase(sentence, &[" could not ", " not able ", " pas pu "]);
+    is_of_collection
+        && has_failed
         && !has_any_word(sentence, SUPPOSING)
-        && !has_any_word(sentence, "fee fees charge charges gebuhr* frais")
+        && !has_any_word(sentence, SMALL_PRINT)
 }
 
 /// Whether a sentence is like "We have new bank details", and unlike a warning against such mail.
@@ -182,6 +170,8 @@ fn announces_new_account(sentence: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use itertools::Itertools;
+
     use super::*;
 
     #[test]

@@ -118,10 +118,15 @@ fn parse_money(before: &str, number: &str, after: &str) -> Option<Money> {
 
     let leading = parse_measure(sign).filter(|sign| is_currency(sign));
     let currency = leading.or_else(|| parse_measure(unit));
+    let has_dash_for_cents = after
+        .strip_prefix([',', '.'])
+        .and_then(|rest| rest.strip_prefix(MINUSES))
+        .is_some_and(|rest| !rest.starts_with(char::is_numeric));
     let groups: Vec<&str> = number.split(NUMBER_SEPARATORS).collect();
     let (whole, cents) = match &groups[..] {
         [whole @ .., cents] if !whole.is_empty() && cents.len() == 2 => (whole, *cents),
-        whole => (whole, currency.map(|_| "0")?),
+        whole if currency.is_some() || has_dash_for_cents => (whole, "0"),
+        _ => return None,
     };
     if whole[1..].iter().any(|group| group.len() != 3) {
         return None;
