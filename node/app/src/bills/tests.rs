@@ -160,3 +160,40 @@ proptest! {
         prop_assert_eq!(settle(&shuffled), settle(&household));
     }
 }
+
+#[test]
+fn a_part_payment_that_quotes_a_short_number_to_a_similar_name_is_offered() {
+    let is_offered = |label: &str| {
+        let bill = Document {
+            id: "bill".to_owned(),
+            origin: DocumentOrigin::File,
+            category: BILL.to_owned(),
+            author: "Hehir Joinery Ltd".to_owned(),
+            company_id: "company/1".to_owned(),
+            date: Some(date(2027, 1, 1)),
+            amount: Some(2_405.into()),
+            reference: "1047".to_owned(),
+            ..Document::default()
+        };
+        let payment = Transaction {
+            record: "transaction/1".to_owned(),
+            day: date(2027, 1, 9),
+            amount: 1_500.into(),
+            company_id: "company/2".to_owned(),
+            label: compact_reference(label),
+            quoted_numbers: vec!["1047".to_owned()],
+            ..Transaction::default()
+        };
+        let history = PaymentHistory {
+            transactions: vec![payment],
+            ..PaymentHistory::default()
+        };
+        let debts = group_into_debts(vec![bill], &Joins::default());
+        let priorities = [ClaimPriority::Trusted];
+        let ledgers = match_payments(&debts, &priorities, &history, &Confirmations::default());
+        assert!(ledgers[0].payments.is_empty());
+        ledgers[0].guess.is_some()
+    };
+    assert!(is_offered("XQ HEHIR JOINERY INV 1047"));
+    assert!(!is_offered("CORNER SHOP 1047"));
+}

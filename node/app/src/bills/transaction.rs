@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
+use allod_finance::row::compact_reference;
 use allod_text::account::Account;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
@@ -93,6 +94,14 @@ impl Transaction {
 
     pub fn is_to_other_company_than(&self, bill: &Document) -> bool {
         !self.company_id.is_empty() && !bill.company_id.is_empty() && !self.is_to_company_of(bill)
+    }
+
+    /// Whether the bank's texts have a word of the name on the bill, other than a short one.
+    pub fn shares_word_with_issuer_of(&self, bill: &Document) -> bool {
+        const LETTERS_MIN: usize = 4;
+
+        let mut words = bill.author.split_whitespace().map(compact_reference);
+        words.any(|word| word.len() >= LETTERS_MIN && self.label.contains(&word))
     }
 
     /// Whether its payee is the bill's company in the register.

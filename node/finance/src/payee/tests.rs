@@ -138,6 +138,7 @@ fn british_labels_lose_their_codes_and_towns() {
         DEB||OAK BOOKS CD 1234 => Oak Books
         POS||1234 12MAR26 C , OAK BOOKS , LEEDS GB => Oak Books
         OAK BOOKS LEEDS ))) => Oak Books
+        *MOBI OAK BOOKS => Oak Books
         Zettle_*Oak Books Ltd => Oak Books
         DIRECT DEBIT PAYMENT TO O2 REF 77, MANDATE NO 0012 => O2, phone
         DD||DIRECT LINE INS => Direct Line, insurance

@@ -193,14 +193,15 @@ impl<'d> TransactionIndex<'d> {
                     let is_near = debt
                         .first_day
                         .is_none_or(|since| days_between(debit.day, since) <= EARLY_DAYS);
-                    if is_to_issuer && !is_guess
-                        || is_near && (is_to_issuer || reference.len() >= REFERENCE_MIN)
-                    {
+                    // The bank may write her payee in a way that Allod takes for another company.
+                    let may_be_to_issuer = is_to_issuer || debit.shares_word_with_issuer_of(bill);
+                    let is_telling = is_to_issuer || reference.len() >= REFERENCE_MIN;
+                    if is_to_issuer && !is_guess || is_near && (is_telling || may_be_to_issuer) {
                         claims.push((
                             Settlement {
                                 transaction: debit,
                                 evidence: Evidence::Reference,
-                                is_guess,
+                                is_guess: is_guess || !is_telling,
                                 is_full_amount: false,
                             },
                             0,

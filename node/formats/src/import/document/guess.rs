@@ -45,10 +45,10 @@ const PAYOUTS: &str = "due refund* pay* rembours* payer auszahl* erstatt*";
 /// A larger percentage near the word is the tax.
 const DISCOUNT_MAX_PERCENT: i128 = 5;
 /// The legal forms with which the name of a company ends, without their points.
-const LEGAL_FORMS: [&str; 28] = [
+const LEGAL_FORMS: [&str; 30] = [
     "Ltd", "LTD", "Limited", "plc", "PLC", "Inc", "LLC", "LLP", "Corp", "SA", "SAS", "SASU",
     "SARL", "Sarl", "EURL", "GmbH", "AG", "KG", "SE", "eG", "BV", "bv", "NV", "SL", "SAU", "SpA",
-    "Srl", "SRL",
+    "Srl", "SRL", "eV", "ASBL",
 ];
 
 /// Guesses a document's values from its rows. One of no known sort gets only its text.
@@ -592,9 +592,17 @@ impl<'r> LabelledRows<'r> {
     }
 
     /// The largest amount that is labelled as including tax, or else as a total or as payable, or
-    /// else as a premium or a debit.
+    /// else as a premium or a debit. Of totals in several columns, it is the one that is to pay.
     fn total(&self) -> Option<Money> {
+        let is_one_column = |payable: &Money| {
+            let mut totals = self.labels_with_role(Role::Total);
+            totals.any(|label| match self.amounts_for(label)[..] {
+                [_, last] => last.amount == payable.amount,
+                _ => false,
+            })
+        };
         self.largest_amount(&[Role::Gross])
+            .or_else(|| self.largest_amount(&[Role::Payable]).filter(is_one_column))
             .or_else(|| self.largest_amount(&[Role::Total, Role::Payable, Role::Left]))
             .or_else(|| self.largest_amount(&[Role::Premium, Role::Collected]))
     }

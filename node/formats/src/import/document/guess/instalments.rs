@@ -20,7 +20,7 @@ const PAYMENTS: &str = "instalments installments payments debits raten monatsrat
 /// Only a text with one of these has instalments. In another, the same numbers are its items.
 const PLANS: &str = "instalment* installment* payments debit* plan schedule half halves quarterly \
     rate raten* monatsrate* teilbetr* teilzahlung* abschlage* falligkeit* zahlungsplan viertelj* \
-    zahlungstermin* mensualite* echeances echeancier versements prelevements fois termijn*";
+    zahlungstermin* mensualite* echeances echeancier versements prelevements fois tranche* termijn*";
 /// With one of these, instalments are only one way to pay.
 const OFFERING: &str = "or can could option* prefer alternatively why spread ask call contact \
     available eligible qualify apply offer* konnen oder wahlweise moglich alternativ fragen \

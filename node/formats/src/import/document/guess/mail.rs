@@ -36,7 +36,8 @@ const RISES: &str = "increas* rise rises rising raising up hausse* augment* erho
 const CHANGES: &str = "chang* updat* adjust* evolu* modifi* jour revis* revaloris* passe* \
     nouveau* anpass* preisanpass* beitragsanpass* ander* preisander* wijzig* prijswijzig* cambi* \
     actualiz* aggiorn*";
-const MONTHLY: &str = "monthly month instalment* mensu* mois monat* abschlag* maand* termijn*";
+pub(super) const MONTHLY: &str =
+    "monthly month instalment* mensu* mois monat* abschlag* maand* termijn*";
 const DONATIONS: &str = "donat* spende* dons";
 const COMING_PAYMENTS: &str = "renew* autopay payment statement due debit verlanger* \
     lastschrift* abbuchung* fallig* jahresbeitrag renouvel* prelevement";
@@ -187,7 +188,13 @@ fn read_in_one_order(
     let bill_sentence = if has_any_word(subject, ADVERTISING) {
         None
     } else {
-        sentences(text).find(|sentence| names_readers_bill(sentence))
+        // Without an amount in that sentence, only a due day tells a bill from a mail about one.
+        let has_due_day = sheet.labelled_due_dates().next().is_some()
+            || sent.is_some_and(|sent| terms::due_by_text(text, sent, false).is_some());
+        sentences(text).find(|sentence| {
+            let with_amount = if has_due_day { text } else { sentence };
+            names_readers_bill(sentence) && find_billed_amount(with_amount).is_some()
+        })
     };
     let mut announced = None;
     if may_announce_payment(subject) {
@@ -253,17 +260,16 @@ fn find_demanded_amount(text: &str) -> Option<Money> {
     find_prices(text).into_iter().next()
 }
 
-/// Whether a sentence says "your bill" or the like, with an amount.
+/// Whether a sentence says "your bill" or the like.
 fn names_readers_bill(sentence: &str) -> bool {
     let follows_possessive = |start: usize| {
         let two_before = sentence[..start].split_whitespace().rev().take(2).join(" ");
         has_any_word(&two_before, POSSESSIVES)
     };
-    let names_bill = labels::find(sentence).into_iter().any(|(role, range)| {
+    labels::find(sentence).into_iter().any(|(role, range)| {
         matches!(role, Role::Bill | Role::Reference | Role::Issued)
             && follows_possessive(range.start)
-    });
-    names_bill && find_billed_amount(sentence).is_some()
+    })
 }
 
 /// Whether a subject confirms a payment, unlike "invoice received".
@@ -574,6 +580,12 @@ mod tests {
                 "Votre facture du 20 décembre 2026 de 9,50 € sera prélevée le 5 janvier 2027.",
                 "announcement 9.5 EUR 2027-01-05",
             ),
+            (
+                "Votre décompte de janvier",
+                "Votre facture est disponible.\n\nMontant : 72,99 €\nÀ payer pour le : 22/03/2027",
+                "announcement 72.99 EUR 2027-03-22",
+            ),
+            ("News", "Your bill has a new look.\n\nAmount: €9.00", ""),
             (
                 "Your receipt",
                 "Amount paid on Nov 4, 2025 CAD 756.16",

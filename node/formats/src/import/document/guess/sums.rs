@@ -5,12 +5,13 @@
 //! This is arithmetic, so it works in any language.
 
 use allod_api::Subtype;
-use allod_protocol::model::value::Decimal;
+use allod_protocol::model::value::{Date, Decimal};
 use itertools::Itertools;
 
 use super::{
     labels::{Role, has_any_word, has_role, split_sentences},
-    values::find_amounts_among_dates,
+    mail::MONTHLY,
+    values::{WrittenDate, find_amounts_among_dates, find_dates},
 };
 use crate::import::{
     cell_parsing::parse_plain_number,
@@ -103,6 +104,7 @@ impl Sums {
         };
         let instalments = bill.instalments.iter();
         let instalments = instalments.filter_map(|(_, amount)| amount.millionths());
+        let instalments = instalments.chain(self.coming_instalments(bill.date));
         let instalments = instalments.collect_vec();
 
         let mut asked = guessed.abs();
@@ -132,6 +134,16 @@ impl Sums {
         let sizes = [asked].into_iter().chain(others).unique();
         let with_line = |size| Some((to_decimal(size), self.line_of(size, &instalments)?));
         bill.amount_lines = sizes.filter_map(with_line).take(AMOUNT_LINES_MAX).collect();
+    }
+
+    /// The monthly amounts that begin after a bill of the day `issued`, and so change nothing on it.
+    fn coming_instalments(&self, issued: Option<Date>) -> impl Iterator<Item = i128> {
+        let is_coming = move |entry: &&Entry| {
+            let line = &self.lines[entry.line];
+            let is_later = |day: &WrittenDate| issued.is_some() && day.resolve(false) > issued;
+            has_any_word(line, MONTHLY) && find_dates(line).iter().any(is_later)
+        };
+        self.entries.iter().filter(is_coming).map(|it| it.size)
     }
 
     /// The last amount that is the sum of others.
@@ -340,6 +352,8 @@ mod tests {
             "Summe\t72,00\nMwSt.\t14,40\nEndtotal\t86,40",
             "Arbeit\t80,--\nMaterial\t6,40\nSumme\t86,40",
             "Summe\t984,00\nBezahlt\t-920,00\nNachzahlung\t64,00\nTeilbetrag\t22,40\nZu zahlen\t86,40",
+            "Datum 29.12.2026\nSumme\t186,40\nAbschläge\t-100,00\nNachzahlung\t86,40\n\
+             Ihr neuer Abschlag ab 01.02.2027 beträgt 104,00 €.",
             "Total\t136.40\nA deposit of 50.00 has been paid.\nBalance due\t86.40",
         ] {
             assert_eq!(asked(&format!("Invoice\n{lines}")), "86.4", "{lines}");
@@ -363,6 +377,12 @@ mod tests {
         ] {
             assert_eq!(asked(&format!("Invoice\n{lines}")), expected, "{lines}");
         }
+    }
+
+    #[test]
+    fn of_totals_in_two_columns_the_one_to_pay_is_the_bills() {
+        let bill = guess("Facture\nSoins\t169,60\t63,48\nTotal\t169,60\t63,48\nÀ payer\t63,48 €");
+        assert_eq!(bill.amount.unwrap().to_string(), "63.48");
     }
 
     #[test]

@@ -4,6 +4,7 @@
 //! penalty, gives the day: as a date, as a period, or as "at once".
 
 use allod_protocol::model::value::Date;
+use itertools::Itertools;
 
 use super::{
     labels::{Role, has_any_word, has_phrase, has_role, is_listed, split_sentences, split_words},
@@ -12,16 +13,14 @@ use super::{
 use crate::import::document::{add_days, end_of_month};
 
 // The words are in lower case without accents. One that ends with `*` is the beginning of a word.
-const PAYING: &str = "pay payable payment due terms net settle remit debited collected charged \
-    paiement payer regler reglement echeance conditions prelev* zahl* uberweis* begleich* fallig* \
+const PAYING: &str = "pay payable payment due terms net settle remit debit* collected charged \
+    paiement payer verser regler reglement echeance conditions prelev* zahl* uberweis* begleich* fallig* \
     netto abgebucht eingezogen betal* voldoen overmaken pago pagar pagamento pagare";
 /// The words of a clause about another deadline, or about a payment that was made.
 const OTHER_MATTERS: &str = "if late overdue interest refund* return* next last received ship* \
     deliver* cancel* warranty si retard penalit* rembours* retract* prochain* dernier* recu livr* \
     garantie verzug* erstatt* widerr* nachste* letzte* erhalten liefer* indien volgende";
 const NEGATIONS: &str = "no without sans pas aucun neant ohne kein* geen zonder sin senza";
-const BEFORE_A_DATE: &str = "by before until on due date after around about le avant echeance \
-    bis zum am voor op el entro il";
 const BEFORE_A_PERIOD: &str = "within in a sous dans delai innerhalb binnen von plazo entro";
 const DAYS: &str = "day days jour jours j tag tage tagen dag dagen dia dias giorni gg";
 const WEEKS: &str = "week weeks semaine* woche* weken semana* settiman*";
@@ -109,20 +108,12 @@ fn due_by_clause(clause: &str, issued: Date, is_month_first: bool) -> Option<Dat
     }
 }
 
-/// The first date from `issued` on that follows a word such as "by".
+/// The one date after `issued` that a clause names. Two are a period.
 fn stated_date(clause: &str, issued: Date, is_month_first: bool) -> Option<Date> {
-    values::find_dates_from(clause, Some(issued), PERIOD_MAX_DAYS)
-        .into_iter()
-        .filter(|date| {
-            let before = split_words(&clause[..date.range.start]);
-            let mut last_words = before.iter().rev().map(|(word, _)| word.as_str());
-            match last_words.next() {
-                Some("for") => last_words.next() == Some("scheduled"),
-                last => last.is_some_and(|word| is_listed(word, BEFORE_A_DATE)),
-            }
-        })
-        .filter_map(|date| date.resolve(is_month_first))
-        .find(|date| *date >= issued)
+    let dates = values::find_dates_from(clause, Some(issued), PERIOD_MAX_DAYS);
+    let dates = dates.iter().filter_map(|date| date.resolve(is_month_first));
+    let others = dates.filter(|date| *date != issued);
+    others.exactly_one().ok().filter(|date| *date > issued)
 }
 
 /// The periods that a clause names, such as "30 days", "2 weeks" and "net 30".
@@ -233,6 +224,15 @@ mod tests {
             ("Bitte überweisen Sie bis zum\n2. April 2026.", "2026-04-02"),
             ("Den Betrag buchen wir am 06.04.2026 ab.", "2026-04-06"),
             ("Het wordt afgeschreven op 06-04-2026.", "2026-04-06"),
+            (
+                "Wir erwarten Ihre Zahlung bis spätestens 15.04.2026.",
+                "2026-04-15",
+            ),
+            (
+                "Ce montant sera débité à partir du 18.03.2026.",
+                "2026-03-18",
+            ),
+            ("Payment will be taken on 19 Mar 26", "2026-03-19"),
             ("Zahlbar sofort ohne Abzug.", "2026-03-10"),
             ("Gelieve binnen 8 dagen te betalen.", "2026-03-18"),
         ] {
@@ -254,6 +254,7 @@ mod tests {
             ("Buchen Sie bis zum 06.04.2026 Ihre Reise.", "-"),
             ("Pass 30 days\tAmount due\t€12.00", "-"),
             ("Your payment on 01/03/2026 is included.", "-"),
+            ("Payment for 1 April 2026 to 30 April 2026", "-"),
             ("Payable within 200 days", "-"),
         ] {
             assert_eq!(due(text), expected, "{text}");

@@ -219,6 +219,12 @@ pub(super) fn find_dates(text: &str) -> Vec<WrittenDate> {
             }
         };
         let both = |day| (day, day);
+        // In "5 Jan 27", unlike in "5 Jan 27.50" and across two cells.
+        let is_short_year = third.parse().is_ok_and(|year: u8| (20..40).contains(&year))
+            && &text[second_range.end..third_range.start] == " "
+            && !text[place.end..]
+                .trim_start_matches(['.', ',', ':'])
+                .starts_with(char::is_numeric);
 
         let (day_first, month_first) = match (parse_day_or_month(first), parse_day_or_month(second))
         {
@@ -239,7 +245,7 @@ pub(super) fn find_dates(text: &str) -> Vec<WrittenDate> {
             {
                 both(parse_day_or_month(third).and_then(|day| plausible_date(first, month, day)))
             }
-            (Some(day), None) if third.len() == 4 || is_marked => {
+            (Some(day), None) if third.len() == 4 || is_marked || is_short_year => {
                 both(named_month(second).and_then(|number| plausible_date(third, number, day)))
             }
             (None, Some(day)) if third.len() == 4 => {
