@@ -327,9 +327,7 @@ class Story:
 
     def serve_line(self, relay: str) -> str:
         port = self.ports[relay]
-        # Only gossip shows a relay's key.
-        gossip = f"--gossip /ip4/{self.host}/tcp/{port}"
-        return f"relay serve --url {self.url_of(relay)} --listen 127.0.0.1:{port} --round 1s {gossip}"
+        return f"relay serve --url {self.url_of(relay)} --listen 127.0.0.1:{port} --round 1s"
 
     def add_proxied_relay(self, home: str) -> None:
         proxy = f"http://{PROXY_LOGIN}@{self.expected['proxy']['address']}"

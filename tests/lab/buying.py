@@ -384,31 +384,6 @@ def shards(lab):
     eventually(lambda: not ben.do("peer", "show", "volt").get("undelivered"), 120, 1, "the revocation at the moved shard")
 
 
-def gossip(lab):
-    "Their relays are two links apart, and the middle one is killed. A one-sided link brings nothing in."
-    one, two, three, alien = (lab.relay(name, gossip=True) for name in ("relay", "second", "third", "fourth"))
-    for here, there in ((one, two), (two, one), (two, three), (three, two), (alien, two)):
-        here.do("relay", "link", there.url)
-    ana, volt = person(lab, one), lab.company("volt", three, sells="moving")
-    published(person(lab, alien, name="bonaventure"), "moving", "--say", "from outside")
-    two.kill()
-    mine = published(ana, "moving", "--say", "one room")
-    soon(lambda: one.board("wishes/moving/FR"), "the round")
-    two.start()
-    assert seen(volt)["says"] == "one room"
-    quote(volt, "720.00")
-    volt.do("offer", "publish", tariff(lab, "Van", {"currency": "EUR", "once": "810.00"}, category="moving"))
-    found = offers(ana, mine, 2)
-    assert (
-        [o["price"] for o in found] == ["720.00 EUR", "810.00 EUR"]
-        and lab.visited(ana) == {"relay.example"}
-        and len(volt.do("quote", "received")) == 1
-    ), found
-    choose(ana, found[0], volt)
-    soon(lambda: not any(m.board("wishes/moving/FR") for m in (one, two, three)), "the end of the quote request everywhere")
-    lab.relays_never_saw(*PRIVATE)
-
-
 def asleep(lab):
     "The person sleeps, companies come and go, the market is killed: quotes and the choice wait."
     m = lab.relay()
@@ -637,7 +612,6 @@ if __name__ == "__main__":
             alone,
             strangers,
             shards,
-            gossip,
             asleep,
             unchosen,
             rounds,

@@ -105,7 +105,6 @@ class Relay(Node):
                 f"127.0.0.1:{self.port}",
                 "--round",
                 self.round,
-                *self.more,
                 "--json",
             ),
             stdout=subprocess.PIPE,
@@ -168,10 +167,9 @@ class Lab:
             self,
         )
 
-    def relay(self, name="relay", round="1s", gossip=False):
+    def relay(self, name="relay", round="1s"):
         m = self.relays[f"{name}.example"] = Relay(EXE, self.base, name)
         m.url, m.port, m.round = f"https://{name}.example", free_port(), round
-        m.more = ["--gossip", f"/ip4/{WEB}/tcp/{free_port()}"] * gossip
         self.nodes.append(m)
         return m.start()
 

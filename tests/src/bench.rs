@@ -78,7 +78,7 @@ pub fn run(names: &[String]) -> Result<(), String> {
         return Err(format!(
             "no workload is called {stranger}: there are {}",
             known.join(", ")
-                + ", and CUSTOMERS, SHARDS, HEALTH, MAIL, RELAY, MAILBOXES and LINKED alone"
+                + ", and CUSTOMERS, SHARDS, HEALTH, MAIL, RELAY and MAILBOXES alone"
         ));
     }
 

@@ -20,11 +20,11 @@ import cards
 import frames
 import pairing
 import posts
+from allowance import relay_allowance  # noqa: F401 (found by its name)
 from announcements import protocol_announcements  # noqa: F401 (found by its name)
 from checkout import protocol_checkout  # noqa: F401 (found by its name)
 from codec import (BODIES, CAPS, CELL_CONTENT, CONTENTS, PAIR_ANSWER, PAIR_REQUEST, PROFILE, RESUMPTION, SELECTOR, SESSION_ANSWER,
                    SESSION_REQUEST, SYNC, WIRE_BODY, Reader, decode, encode, is_canonical, raw, read_body, selector_text, write_body)
-from gossip import relay_gossip  # noqa: F401 (found by its name)
 from holder import (CROCKFORD, GRANT_KIND, HOUR_MS, SERVED, Holder, Window, answer_hello, cell_aad, entry_aad, head_layout, header_hash,
                     header_layout, hint_layout, hint_tag, open_cell, open_request, pseudonym, read_message, record_key, shown_pseudonym,
                     takes_hint)

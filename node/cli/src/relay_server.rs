@@ -1,5 +1,5 @@
-//! The commands of a relay's operator: `relay install`, `serve`, `allow`, `ban`, `link`, `unlink`,
-//! `restored` and `moved`.
+//! The commands of a relay's operator: `relay install`, `serve`, `allow`, `ban`, `restored` and
+//! `moved`.
 
 use std::{io::ErrorKind, net::SocketAddr, path::PathBuf, sync::Arc, time::Duration};
 
@@ -22,14 +22,13 @@ use allod_protocol::model::{
     relay::{Area, Category, QuoteRequestId, RelayUrl},
 };
 use allod_relay::{
-    Allowance, Ban, BoardFilter, Config, Internet, LETS_ENCRYPT, LinkState, Operator, PushService,
-    Relay, RelayError, Tls,
-    limits::{CUSTOMERS_MAX, LINKS_MAX, ROUND_MAX},
+    Allowance, Ban, BoardFilter, Config, Internet, LETS_ENCRYPT, Operator, PushService, Relay,
+    RelayError, Tls,
+    limits::{CUSTOMERS_MAX, ROUND_MAX},
 };
 use clap::{Args, Subcommand};
 use itertools::Itertools;
 use serde::Serialize;
-use tokio::time::{Instant, sleep};
 
 use crate::{
     relay_install::{self, InstallArgs, parse_authority},
@@ -39,9 +38,6 @@ use crate::{
         screen::{end_if_json, print_json_or_message, print_lines, print_message},
     },
 };
-
-/// How long `link` waits for the running relay to try a link.
-const LINK_WAIT: Duration = Duration::from_secs(5);
 
 #[derive(Subcommand)]
 pub enum OperatorCommand {
@@ -56,16 +52,10 @@ pub enum OperatorCommand {
         undo: bool,
     },
     Ban {
-        #[arg(value_name = "DOMAIN|REQUEST|URL")]
+        #[arg(value_name = "DOMAIN|REQUEST")]
         what: Option<String>,
         #[arg(long, requires = "what")]
         undo: bool,
-    },
-    Link {
-        url: Option<String>,
-    },
-    Unlink {
-        url: String,
     },
     Restored,
     Moved,
@@ -89,8 +79,6 @@ pub struct ServeArgs {
     #[arg(long, value_name = "MIB", default_value_t = 16_384)]
     #[arg(value_parser = clap::value_parser!(u32).range(1..))]
     size: u32,
-    #[arg(long, value_name = "MULTIADDR")]
-    gossip: Option<String>,
     #[arg(long, value_name = "IP:PORT")]
     metrics: Option<SocketAddr>,
     #[arg(long, value_name = "URL", value_delimiter = ',')]
@@ -143,25 +131,6 @@ pub async fn run(session: &Session, command: OperatorCommand) -> CliResult {
             }
         }
         OperatorCommand::Ban { what: None, .. } => list_bans(&open()?.bans().map_err(to_cli)?),
-        OperatorCommand::Link { url } => {
-            let url = url.as_deref().map(parse_relay_url).transpose()?;
-            let mut operator = open()?;
-            if let Some(url) = url {
-                operator.link(&url).map_err(to_cli)?;
-            }
-            list_links(session, &operator).await
-        }
-        OperatorCommand::Unlink { url } => {
-            let url = parse_relay_url(&url)?;
-            let mut operator = open()?;
-            if !operator.unlink(&url).map_err(to_cli)? {
-                return Err(CliError::failed(
-                    Code::NotFound,
-                    msg!("relay-server-no-such-link", name = url.as_str()),
-                ));
-            }
-            list_links(session, &operator).await
-        }
         OperatorCommand::Restored => {
             let mailboxes = open()?.restored().map_err(to_cli)?;
             print_json_or_message(&RestoredJson { mailboxes }, "relay-server-restored")
@@ -220,7 +189,6 @@ fn build_config(session: &Session, args: ServeArgs) -> CliResult<Config> {
                 .map(|text| parse_category(text))
                 .try_collect()?,
         },
-        gossip: args.gossip,
         metrics: args.metrics,
         push_services: if args.push_service.is_empty() && !args.no_push {
             PushService::of_browsers()
@@ -384,13 +352,9 @@ struct LiftedJson<'a> {
     lifted: &'a str,
 }
 
-/// Parses what is to be banned: a relay's URL, a domain, or the id of a quote request, whole or its
-/// beginning.
+/// Parses what is to be banned: a domain, or the id of a quote request, whole or its beginning.
 fn parse_ban(session: &Session, operator: &Operator, typed: &str) -> CliResult<Ban> {
     let typed = typed.to_ascii_lowercase();
-    if typed.contains("://") {
-        return Ok(Ban::Origin(parse_relay_url(&typed)?));
-    }
     if is_domain(&typed) {
         return Ok(Ban::Domain(typed));
     }
@@ -470,49 +434,6 @@ fn list_bans(bans: &[String]) -> CliResult {
     }
 }
 
-#[derive(Serialize)]
-struct LinkJson<'a> {
-    relay: &'a str,
-    state: &'a str,
-}
-
-/// Prints the links, once the running relay has tried each.
-async fn list_links(session: &Session, operator: &Operator) -> CliResult {
-    let deadline = Instant::now() + LINK_WAIT;
-    let is_gossiping = Operator::is_gossiping(&session.home);
-    let links = loop {
-        let links = operator
-            .links()
-            .map_err(|error| relay_error_to_cli(session, error))?;
-        let are_all_tried = links.iter().all(|link| link.state.is_some());
-        if !is_gossiping || are_all_tried || Instant::now() >= deadline {
-            break links;
-        }
-        sleep(Duration::from_millis(50)).await;
-    };
-
-    let states = links.iter().map(|link| LinkJson {
-        relay: link.relay.as_str(),
-        state: match link.state {
-            Some(state) if is_gossiping => state.as_str(),
-            _ => LinkState::Unreachable.as_str(),
-        },
-    });
-    end_if_json(&Items::from_iter(states.clone()))?;
-    if links.is_empty() {
-        return print_message("relay-server-no-links");
-    }
-
-    for LinkJson { relay, state } in states {
-        print_message(msg!(
-            "relay-server-link",
-            state = if is_gossiping { state } else { "idle" },
-            name = relay
-        ))?;
-    }
-    Ok(())
-}
-
 /// Parses a relay's URL into its canonical form, so that a prompt names what will be contacted.
 pub fn parse_relay_url(typed: &str) -> CliResult<RelayUrl> {
     RelayUrl::parse(typed).ok_or_else(|| NodeRefusal::BadRelay {}.into())
@@ -544,14 +465,6 @@ fn relay_error_to_cli(session: &Session, error: RelayError) -> CliError {
                 name = address,
                 why = error.to_string()
             ),
-        ),
-        RelayError::BadGossip(address) => {
-            (Code::Usage, msg!("relay-server-bad-gossip", name = address))
-        }
-        RelayError::Itself => (Code::Usage, "relay-server-itself".into()),
-        RelayError::TooManyLinks => (
-            Code::Conflict,
-            msg!("relay-server-too-many-links", most = LINKS_MAX),
         ),
     };
     CliError::failed(code, message)

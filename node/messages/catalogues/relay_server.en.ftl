@@ -6,10 +6,8 @@ relay-server-bad-country = "{ $name }" isn’t a country code.
     .try = use two letters, as in --country FR,BE
 relay-server-bad-category = "{ $name }" isn’t a category.
     .try = use energy, phone, insurance, bank, home, moving, vehicles, travel, shopping or other
-relay-server-bad-gossip = "{ $name }" isn’t an address to listen on for other relays.
-    .try = add --gossip /ip4/0.0.0.0/tcp/4100
-relay-server-bad-ban = "{ $name }" isn’t a domain, a quote request or a relay address.
-    .try = write it like shop.example, i-4k7m2p9x or https://relay.example
+relay-server-bad-ban = "{ $name }" isn’t a domain or a quote request.
+    .try = write it like shop.example or i-4k7m2p9x
 relay-server-bad-key = "{ $name }" isn’t a company’s key.
     .try = ask the company for the key that allod relay list shows there
 relay-server-needs-customers = An allowance needs a number of customers.
@@ -32,12 +30,6 @@ relay-server-port-taken = Another program is already listening on { $name }.
     .try = stop that program, or choose another port
 relay-server-not-listening = The relay can’t listen on { $name }: { $why }.
     .try = use one of this computer’s addresses and a port above 1023
-relay-server-itself = That’s this relay’s own address.
-    .try = enter another relay
-relay-server-too-many-links = A relay can only be linked to { $most } others.
-    .try = allod relay link
-relay-server-no-such-link = You haven’t added a link to the relay { $name }.
-    .try = allod relay link
 relay-server-no-such-quote-request = { $name } matches no quote request on the boards, or more than one.
     .try = enter the quote request’s full id
 relay-server-no-such-ban = { $name } isn’t banned here.
@@ -77,7 +69,7 @@ relay-server-banned = { $name } is banned from this relay. { $count ->
     [one] One message was removed.
    *[other] { $count } messages were removed.
  }
-relay-server-lifted = { $name } is no longer banned. Anything that was removed will come back when it’s posted or passed on again.
+relay-server-lifted = { $name } is no longer banned. Anything that was removed will come back when it’s posted again.
 relay-server-allowed = That company now has an allowance for { $count ->
     [one] one customer
    *[other] { $count } customers
@@ -91,13 +83,6 @@ relay-server-no-allowances = No company has an allowance here.
 relay-server-no-bans = Nothing is banned here.
 relay-server-restored = Companies that use this relay will be told that it may have lost their customers’ messages.
 relay-server-moved = The relay will treat this folder as complete, and won’t report lost messages when it starts.
-relay-server-no-links = This relay isn’t linked to any others.
-relay-server-link = { $state ->
-    [linked] { $name } is linked. The two relays share their boards.
-    [one_sided] { $name } hasn’t accepted this relay. Nothing is shared until its operator adds yours too.
-    [idle] { $name } has been added, but nothing is shared until your relay runs with --gossip.
-   *[unreachable] { $name } isn’t responding, or is running without --gossip. Your relay will keep trying.
- }
 
 ## Help.
 
@@ -112,7 +97,6 @@ help-relay-serve-tls-cert = Its certificate with its chain, as PEM; without this
 help-relay-serve-tls-key = That certificate’s private key, as PEM
 help-relay-serve-round = How often new quote requests are released, as a batch; 10m by default, 1h at most
 help-relay-serve-size = Stop accepting anything new after storing this many MiB; 16384 by default
-help-relay-serve-gossip = Where it listens for linked relays, such as /ip4/0.0.0.0/tcp/4100 (experimental)
 help-relay-serve-metrics = Where it serves /metrics, without a key, such as 127.0.0.1:9400
 help-relay-serve-country = Only host the market’s boards for these countries
 help-relay-serve-category = Only host the market’s boards for these categories
@@ -120,13 +104,9 @@ help-relay-allow = Raise your relay’s limits for one large company
 help-relay-allow-key = The key that allod relay list shows at the company; leave out to list the allowances
 help-relay-allow-customers = How many of its customers may use this relay
 help-relay-allow-undo = End this allowance
-help-relay-ban = Ban a domain, a quote request or another relay from the relay you run
-help-relay-ban-what = A domain (with its subdomains), a quote request’s id, or a relay’s https:// address; leave out to list the bans
+help-relay-ban = Ban a domain or a quote request from the relay you run
+help-relay-ban-what = A domain (with its subdomains) or a quote request’s id; leave out to list the bans
 help-relay-ban-undo = Lift this ban
-help-relay-link = Share your market’s boards with another relay, once its operator adds yours too (experimental)
-help-relay-link-url = The other relay’s address; leave out to list the links
-help-relay-unlink = Stop sharing boards with another relay (experimental)
-help-relay-unlink-url = An address listed by allod relay link
 help-relay-restored = Tell your relay’s users that messages may be lost, after you restore an older copy of it
 help-relay-moved = Confirm that nothing was lost, after you move your stopped relay and before you start it
 relay-server-bad-push-service = { $name } isn’t the address of a notification service. Use https, and no path.

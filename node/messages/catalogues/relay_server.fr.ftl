@@ -6,10 +6,8 @@ relay-server-bad-country = « { $name } » n’est pas un code de pays.
     .try = écrivez ses deux lettres, comme dans --country FR,BE
 relay-server-bad-category = « { $name } » n’est pas une catégorie.
     .try = choisissez energy, phone, insurance, bank, home, moving, vehicles, travel, shopping ou other
-relay-server-bad-gossip = « { $name } » n’est pas une adresse où écouter les autres relais.
-    .try = ajoutez --gossip /ip4/0.0.0.0/tcp/4100
-relay-server-bad-ban = « { $name } » n’est ni un domaine, ni une demande de devis, ni l’adresse d’un relais.
-    .try = écrivez par exemple shop.example, i-4k7m2p9x ou https://relay.example
+relay-server-bad-ban = « { $name } » n’est ni un domaine, ni une demande de devis.
+    .try = écrivez par exemple shop.example ou i-4k7m2p9x
 relay-server-bad-key = « { $name } » n’est pas la clé d’une entreprise.
     .try = demandez à l’entreprise la clé qu’affiche allod relay list chez elle
 relay-server-needs-customers = Un quota demande un nombre de clients.
@@ -32,12 +30,6 @@ relay-server-port-taken = Un autre programme écoute déjà sur { $name }.
     .try = arrêtez ce programme, ou choisissez un autre port
 relay-server-not-listening = Le relais ne peut pas écouter sur { $name } : { $why }.
     .try = prenez une adresse de cet ordinateur, et un port au-dessus de 1023
-relay-server-itself = C’est l’adresse de ce relais lui-même.
-    .try = indiquez un autre relais
-relay-server-too-many-links = Un relais est relié à { $most } autres au plus.
-    .try = allod relay link
-relay-server-no-such-link = Vous n’avez pas désigné le relais { $name }.
-    .try = allod relay link
 relay-server-no-such-quote-request = Aucune demande de devis affichée ne commence par { $name }, ou bien il y en a plusieurs.
     .try = donnez l’identifiant entier de la demande de devis
 relay-server-no-such-ban = Aucune exclusion ne vise { $name } ici.
@@ -77,7 +69,7 @@ relay-server-banned = Ce relais exclut désormais { $name }. { $count ->
     [one] Un message a été retiré.
    *[other] { $count } messages ont été retirés.
  }
-relay-server-lifted = L’exclusion visant { $name } est levée. Ce qui a été retiré reviendra une fois déposé ou transmis de nouveau.
+relay-server-lifted = L’exclusion visant { $name } est levée. Ce qui a été retiré reviendra une fois déposé de nouveau.
 relay-server-allowed = Cette entreprise a maintenant un quota pour { $count ->
     [one] un client
    *[other] { $count } clients
@@ -91,13 +83,6 @@ relay-server-no-allowances = Aucune entreprise n’a de quota ici.
 relay-server-no-bans = Rien n’est exclu ici.
 relay-server-restored = Les entreprises qui utilisent ce relais sauront qu’il a pu perdre des messages de leurs clients.
 relay-server-moved = Le relais considérera ce dossier comme complet, et ne signalera aucune perte à son démarrage.
-relay-server-no-links = Ce relais n’est relié à aucun autre.
-relay-server-link = { $state ->
-    [linked] { $name } est relié. Les deux relais partagent leurs tableaux.
-    [one_sided] { $name } ne laisse pas entrer ce relais. Rien n’est partagé tant que son exploitant n’a pas désigné le vôtre.
-    [idle] { $name } est désigné, mais rien n’est partagé tant que votre relais ne tourne pas avec --gossip.
-   *[unreachable] { $name } ne répond pas, ou tourne sans --gossip. Votre relais continue d’essayer.
- }
 
 ## Help.
 
@@ -112,7 +97,6 @@ help-relay-serve-tls-cert = Son certificat et sa chaîne, en PEM. Sans certifica
 help-relay-serve-tls-key = La clé privée de ce certificat, en PEM
 help-relay-serve-round = Les nouvelles demandes de devis paraissent ensemble, à cet intervalle ; 10m par défaut, 1h au plus
 help-relay-serve-size = Ne plus rien accepter de nouveau au-delà de ce nombre de Mio ; 16384 par défaut
-help-relay-serve-gossip = Où il écoute les relais reliés, par exemple /ip4/0.0.0.0/tcp/4100 (expérimental)
 help-relay-serve-metrics = Où il publie /metrics, sans clé, par exemple 127.0.0.1:9400
 help-relay-serve-country = Ne tenir sur le marché que les tableaux de ces pays
 help-relay-serve-category = Ne tenir sur le marché que les tableaux de ces catégories
@@ -120,13 +104,9 @@ help-relay-allow = Relever les limites de votre relais pour une grande entrepris
 help-relay-allow-key = La clé qu’affiche allod relay list chez l’entreprise ; sans elle, lister les quotas
 help-relay-allow-customers = Le nombre de ses clients qui peuvent passer par ce relais
 help-relay-allow-undo = Mettre fin à ce quota
-help-relay-ban = Exclure de votre relais un domaine, une demande de devis ou un autre relais
-help-relay-ban-what = Un domaine avec ses sous-domaines, l’identifiant d’une demande de devis, ou l’adresse https:// d’un relais ; sans rien, lister les exclusions
+help-relay-ban = Exclure de votre relais un domaine ou une demande de devis
+help-relay-ban-what = Un domaine avec ses sous-domaines, ou l’identifiant d’une demande de devis ; sans rien, lister les exclusions
 help-relay-ban-undo = Lever cette exclusion
-help-relay-link = Partager les tableaux de votre marché avec un autre relais, dès que son exploitant désigne aussi le vôtre (expérimental)
-help-relay-link-url = L’adresse de l’autre relais ; sans elle, lister les liens
-help-relay-unlink = Cesser de partager les tableaux avec un autre relais (expérimental)
-help-relay-unlink-url = Une adresse que montre allod relay link
 help-relay-restored = Signaler que des messages ont pu se perdre, après la restauration d’une ancienne copie de votre relais
 help-relay-moved = Confirmer que rien n’est perdu, après avoir déplacé votre relais arrêté et avant de le relancer
 relay-server-bad-push-service = { $name } n’est pas l’adresse d’un service de notifications. Utilisez https, sans chemin.

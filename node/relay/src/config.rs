@@ -23,8 +23,6 @@ pub struct Config {
     /// The size of the database at which the relay takes nothing more.
     pub size_max_bytes: u64,
     pub carried: BoardFilter,
-    /// Where it listens for linked relays, as `/ip4/ADDRESS/tcp/PORT` or `/ip6/ADDRESS/tcp/PORT`.
-    pub gossip: Option<String>,
     /// Where it serves `GET /metrics`, over plain HTTP and without a key.
     pub metrics: Option<SocketAddr>,
     /// The services through which it wakes phones. Without any, it sends no pushes.

@@ -8,8 +8,8 @@ use allod_protocol::peer::domain::{CheckResult, DomainClaim};
 use futures::future::BoxFuture;
 
 use crate::{
-    config::Config, lookups::Lookups, outside::Outside, refusal::RequestResult, store::Store,
-    tls::Acceptor,
+    config::Config, lookups::DomainKeyLookups, outside::Outside, refusal::RequestResult,
+    store::Store, tls::Acceptor,
 };
 
 /// The settings, the outside world and the database of a running relay.
@@ -21,9 +21,6 @@ pub(crate) struct Context {
     /// How often each push service has answered with each HTTP status since the start.
     pub(crate) push_answers: Mutex<BTreeMap<[String; 2], u64>>,
 }
-
-/// The keys in sellers' files, by domain.
-pub(crate) type DomainKeyLookups = Lookups<String, Option<Arc<[String]>>>;
 
 impl Context {
     /// Starts to fetch the file at a seller's domain, and returns a future that says whether the
@@ -38,12 +35,7 @@ impl Context {
         let outside = Arc::clone(&self.outside);
         let domain = claim.domain.clone();
         let fetch = async move { outside.fetch_domain_keys(domain).await.map(Arc::from) };
-        let keys = proofs.start(
-            (claim.domain.clone(), &claim.domain),
-            asker,
-            self.outside.now(),
-            fetch,
-        )?;
+        let keys = proofs.start(&claim.domain, asker, self.outside.now(), fetch)?;
         let store = self.store.clone();
         let claim = claim.clone();
 

@@ -25,12 +25,6 @@ pub enum RelayError {
         address: String,
         error: std::io::Error,
     },
-    #[error("{0} is not a TCP multiaddr")]
-    BadGossip(String),
-    #[error("a relay can't link with or ban itself")]
-    Itself,
-    #[error("the relay has the most links already")]
-    TooManyLinks,
 }
 
 impl From<rusqlite::Error> for RelayError {

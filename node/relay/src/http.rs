@@ -41,8 +41,9 @@ use self::{
     seats::{Seat, Seats},
 };
 use crate::{
-    context::{Context, DomainKeyLookups},
+    context::Context,
     limits::{self, CLIENT_DEADLINE, HEAD_MAX_BYTES, Limit, SMALL_BODY_BYTES},
+    lookups::DomainKeyLookups,
     quota::{ClientAddress, Pool, ReadSlots, Share},
     refusal::{Refusal, RequestResult},
     store::Watchers,
@@ -150,7 +151,7 @@ impl Server {
             context,
             about,
             watchers,
-            proofs: DomainKeyLookups::new(limits::CHECKS_A_DAY),
+            proofs: DomainKeyLookups::new(),
             requests: Seats::new(limits::REQUESTS),
             bodies: Pool::new(limits::BODY_BYTES),
             backup_bodies: Pool::new(limits::BACKUP_BODY_BYTES),

@@ -290,7 +290,7 @@ pub const CLOCK_SKEW: Duration = Duration::from_secs(3_600);
 /// The longest round. A longer one would hold up the database while it is released.
 pub const ROUND_MAX: Duration = Duration::from_secs(3_600);
 
-/// A seller's domain and another relay's key are checked again after this.
+/// A seller's domain is checked again after this.
 pub const PROOF_FRESH: Duration = DAY;
 /// A seller whose site has not answered for this long loses its offers.
 pub const PROOF_STALE: Duration = Duration::from_secs(7 * 86_400);
@@ -339,51 +339,6 @@ pub const PUSH_LIFE: Duration = Duration::from_secs(7 * 86_400);
 /// The attempts of one push. Each pause is four times the last, which makes 85 minutes in all.
 pub const PUSH_ATTEMPTS_MAX: u32 = 5;
 pub const PUSH_RETRY_FIRST: Duration = Duration::from_secs(60);
-
-/// The relays that one relay is linked with.
-pub const LINKS_MAX: usize = 32;
-/// What came from other relays fills at most half of a relay. Each link gets an equal share of
-/// that, and one origin this part of a link's share.
-pub const ORIGINS_A_SHARE: u64 = 4;
-/// The origins that one linked relay may make known here, and those of one registered domain.
-pub const ORIGINS_A_LINK: u64 = 256;
-pub const ORIGINS_A_DOMAIN: u64 = 4;
-/// The fetches of sellers' files that one linked relay may cause in one UTC day, and again those
-/// of origins' keys.
-pub const LINK_CHECKS_A_DAY: Limit = Limit {
-    name: "link_checks_a_day",
-    max: 2_000,
-};
-/// How long a link's notices wait for those fetches, before they are put off.
-pub const LINK_CHECK_WAIT: Duration = Duration::from_secs(2);
-/// The least time for each notice that a link brings, which makes 2,000 a second. Our own go out
-/// half as fast.
-pub const NOTICE_PACE: Duration = Duration::from_micros(500);
-/// The notices on one page, and the rows that are looked at to fill it.
-pub const NOTICES_A_PAGE: usize = 100;
-pub const ROWS_A_PAGE: usize = 2_000;
-/// The least time for each page, on both sides.
-pub const PAGE_PACE: Duration = Duration::from_millis(50);
-/// The gossip of one link that waits to be checked. More is dropped, and comes with catching up.
-pub const GOSSIP_WAITING: usize = 256;
-/// A link that gossips more than this in ten seconds is cut off.
-pub const GOSSIP_FLOOD: Limit = Limit {
-    name: "gossip_flood",
-    max: 50_000,
-};
-/// An honest relay sends no invalid notice. One that has sent this many is cut off.
-pub const INVALID_MAX: usize = 10;
-/// How long it stays cut off.
-pub const CUT_OFF: Duration = Duration::from_secs(600);
-/// The boards that are gossipsub topics at once. Further ones travel by catching up alone.
-pub const TOPICS_MAX: usize = 512;
-/// A linked relay is read again after this, even if it reports no news.
-pub const CATCH_UP_EVERY: Duration = Duration::from_secs(180);
-/// The pause before a link is tried again doubles from one second up to this.
-pub const REDIAL_MAX: Duration = Duration::from_secs(30);
-/// The pause before deferred notices are read again doubles from the first to the second.
-pub const GAP_PAUSE: (Duration, Duration) =
-    (Duration::from_secs(5), Duration::from_secs(6 * 3_600));
 
 /// The bytes that a message or a frame is charged in a limit: its length, but at least
 /// [`WEIGHT_MIN_BYTES`].

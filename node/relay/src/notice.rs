@@ -1,7 +1,6 @@
-//! What a relay says about one of its boards, signed so that other relays can pass it on
-//! (`docs/protocol/relay.md` §26).
+//! What a relay stores about a post on one of its boards, and what that post means for the board.
 
-use allod_crypto::{SigningIdentity, VerifyKey, sha256};
+use allod_crypto::sha256;
 use allod_protocol::{
     model::{
         codec::Coded,
@@ -19,33 +18,32 @@ use crate::{
     refusal::{Refusal, RequestResult},
 };
 
-const SIGNATURE_CONTEXT: &str = "allod/notice/1";
-
-/// A message with the signature of its origin, the relay where it was posted.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Notice {
-    pub statement: Statement,
+/// A message on a board, as the database stores it.
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Notice {
+    statement: Statement,
+    /// Part of the stored layout, and never used. It is empty in a new notice.
     #[serde(with = "serde_bytes")]
-    pub signature: Vec<u8>,
+    signature: Vec<u8>,
 }
 
-/// What an origin signs.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Statement {
-    pub origin: RelayUrl,
-    /// The origin's Ed25519 key. It is trusted only if the origin's own `GET /v1/relay` names it.
-    pub key: [u8; 32],
+/// A message, with the relay and the board where it was posted.
+#[derive(Serialize, Deserialize)]
+struct Statement {
+    origin: RelayUrl,
+    /// Part of the stored layout, and never used. It is all zeros in a new notice.
+    key: [u8; 32],
     /// A board in its written form.
-    pub board: String,
-    pub content: Content,
+    board: String,
+    content: Content,
 }
 
 /// The message that a notice carries.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Content {
+#[derive(Serialize, Deserialize)]
+pub(crate) enum Content {
     /// The bytes of a quote request, an offer or a withdrawal.
     Post(#[serde(with = "serde_bytes")] Vec<u8>),
-    /// The origin's copy of this quote request is closed. It would have ended at `until`.
+    /// This quote request is closed. It would have ended at `until`.
     Closing {
         quote_request: [u8; 16],
         until: Timestamp,
@@ -56,32 +54,35 @@ impl Coded for Notice {
     const MAX_BYTES: usize = OFFER_MAX_BYTES + 256;
 }
 
-impl Coded for Statement {}
-
-impl Statement {
-    /// Signs the statement with its origin's key.
-    #[must_use]
-    pub fn sign(self, key: &SigningIdentity) -> Notice {
-        Notice {
-            signature: key.sign(SIGNATURE_CONTEXT, &self.encode()).to_vec(),
-            statement: self,
+impl Notice {
+    /// The notice of a message that was posted at the relay `origin`.
+    pub(crate) fn new(origin: RelayUrl, board: String, content: Content) -> Self {
+        Self {
+            statement: Statement {
+                origin,
+                key: [0; 32],
+                board,
+                content,
+            },
+            signature: Vec::new(),
         }
     }
 
-    /// Validates the statement's board and content, and returns what it means for that board. It
-    /// does not check the origin's signature, or anything that needs a clock, the network or the
-    /// database.
+    /// Validates the board and the content, and returns what the notice means for that board. It
+    /// checks nothing that needs a clock, the network or the database.
     pub(crate) fn to_entry(&self) -> RequestResult<BoardEntry> {
-        let board = Board::parse(&self.board)
+        let statement = &self.statement;
+        let board = Board::parse(&statement.board)
             .ok_or(Refusal::Malformed("There is no board of this name."))?;
-        match &self.content {
+        match &statement.content {
             Content::Post(bytes) => {
-                BoardEntry::from_post(&parse_post(bytes)?, Post::id(bytes), board, &self.origin)
+                let post = parse_post(bytes)?;
+                BoardEntry::from_post(&post, Post::id(bytes), board, &statement.origin)
             }
             Content::Closing {
                 quote_request,
                 until,
-            } if board.kind == BoardKind::QuoteRequests => Ok(BoardEntry {
+            } => Ok(BoardEntry {
                 board,
                 slot: *quote_request,
                 id: *quote_request,
@@ -91,26 +92,11 @@ impl Statement {
                 issued: None,
                 seller: None,
             }),
-            Content::Closing { .. } => Err(Refusal::Malformed("Only a quote request is closed.")),
         }
     }
-}
 
-impl Notice {
-    /// Whether the key that it names has signed it, and its content is valid for its board and its
-    /// origin.
-    #[must_use]
-    pub fn is_valid(&self) -> bool {
-        self.verify().is_some()
-    }
-
-    /// Verifies the signature and the content. Returns what the notice means for its board.
-    pub(crate) fn verify(&self) -> Option<BoardEntry> {
-        let signature = self.signature.as_slice().try_into().ok()?;
-        VerifyKey::from_bytes(self.statement.key)
-            .verify(SIGNATURE_CONTEXT, &self.statement.encode(), signature)
-            .ok()?;
-        self.statement.to_entry().ok()
+    pub(crate) fn into_content(self) -> Content {
+        self.statement.content
     }
 }
 

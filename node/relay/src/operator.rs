@@ -5,10 +5,7 @@ use std::{path::Path, sync::Arc};
 use allod_platform::home;
 use allod_protocol::model::relay::{QuoteRequestId, RelayUrl};
 
-pub use crate::{
-    error::RelayError,
-    store::{Ban, Link, LinkState},
-};
+pub use crate::{error::RelayError, store::Ban};
 use crate::{
     limits::Allowance,
     outside::{Internet, Outside},
@@ -41,13 +38,7 @@ impl Operator {
     }
 
     /// Removes what is banned, and refuses it from now on. Returns how many messages were removed.
-    ///
-    /// # Errors
-    /// [`RelayError::Itself`] for a ban of this relay's own address.
     pub fn ban(&mut self, ban: &Ban) -> Result<usize, RelayError> {
-        if *ban == Ban::Origin(self.0.url.clone()) {
-            return Err(RelayError::Itself);
-        }
         self.in_transaction(|ledger| ledger.ban(ban))
     }
 
@@ -96,41 +87,6 @@ impl Operator {
         Ok(self.0.find_quote_requests_by_prefix(text)?)
     }
 
-    /// Links with another relay. If it is linked already, the link is tried again at once.
-    ///
-    /// # Errors
-    /// [`RelayError::Itself`] for this relay's own URL, and [`RelayError::TooManyLinks`] beyond
-    /// [`LINKS_MAX`](crate::limits::LINKS_MAX).
-    pub fn link(&mut self, url: &RelayUrl) -> Result<(), RelayError> {
-        if *url == self.0.url {
-            return Err(RelayError::Itself);
-        }
-        if self.in_transaction(|ledger| ledger.add_link(url))? {
-            Ok(())
-        } else {
-            Err(RelayError::TooManyLinks)
-        }
-    }
-
-    /// Ends a link, and returns whether there was one. The notices that it brought stay until they
-    /// expire.
-    pub fn unlink(&mut self, url: &RelayUrl) -> Result<bool, RelayError> {
-        self.in_transaction(|ledger| ledger.remove_link(url))
-    }
-
-    /// The links, with the states that the relay last recorded.
-    pub fn links(&self) -> Result<Vec<Link>, RelayError> {
-        Ok(self.0.links()?)
-    }
-
-    /// Whether a relay runs from this home and listens for other relays. If not, no link carries
-    /// anything.
-    #[must_use]
-    pub fn is_gossiping(home: &Path) -> bool {
-        std::fs::File::open(home.join(GOSSIP_LOCK))
-            .is_ok_and(|file| file.try_lock_shared().is_err())
-    }
-
     /// Runs work in a transaction of its own.
     fn in_transaction<T>(
         &mut self,
@@ -142,9 +98,6 @@ impl Operator {
         Ok(outcome?)
     }
 }
-
-/// The file in a home that is locked while its relay listens for other relays.
-pub(crate) const GOSSIP_LOCK: &str = "gossip.lock";
 
 /// Fails if the directory is the home of a person's or a company's node.
 pub(crate) fn reject_node_home(home: &Path) -> Result<(), RelayError> {

@@ -6,12 +6,8 @@ use allod_core::{
     computer::COMPUTER,
     domain_file,
     http_client::{Connection, HttpCall, Reach, Route},
-    relay::{client::RelayClient, json::RelayInfo},
 };
-use allod_protocol::model::{
-    relay::{RelayAccess, RelayUrl},
-    time::Timestamp,
-};
+use allod_protocol::model::time::Timestamp;
 use axum::http::Request;
 use futures::future::BoxFuture;
 
@@ -24,13 +20,6 @@ pub trait Outside: Send + Sync {
 
     /// The keys that a domain's file names, as [`domain_file::fetch_keys`] gives them.
     fn fetch_domain_keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>>;
-
-    /// Whether another relay is on this machine, and so may be dialled at an address that is not
-    /// public.
-    fn is_local(&self, relay: &RelayUrl) -> bool;
-
-    /// What another relay says about itself, if it answers.
-    fn fetch_about(&self, relay: RelayAccess) -> BoxFuture<'static, Option<RelayInfo>>;
 
     /// Sends a push, follows no redirect, and returns the status of the answer, if there is one.
     fn send_push(&self, push: Push) -> BoxFuture<'static, Option<u16>>;
@@ -57,14 +46,6 @@ impl Outside for Internet {
 
     fn fetch_domain_keys(&self, domain: String) -> BoxFuture<'static, Option<Vec<String>>> {
         Box::pin(async move { domain_file::fetch_keys(COMPUTER, &domain).await })
-    }
-
-    fn is_local(&self, relay: &RelayUrl) -> bool {
-        matches!(relay.host(), "localhost" | "127.0.0.1")
-    }
-
-    fn fetch_about(&self, relay: RelayAccess) -> BoxFuture<'static, Option<RelayInfo>> {
-        Box::pin(async move { RelayClient::new(COMPUTER, &relay).fetch_info().await.ok() })
     }
 
     fn send_push(&self, push: Push) -> BoxFuture<'static, Option<u16>> {

@@ -17,7 +17,6 @@ use tokio::{
 use crate::{
     config::Config,
     context::Context,
-    gossip::Gossip,
     http::{Server, metrics},
     limits::{self, CONNECTIONS, Limit, OTHER_FILES},
     operator::{RelayError, open_ledger, reject_node_home},
@@ -75,18 +74,15 @@ impl Relay {
         // A transaction measures the size, which the metrics show before the first post too.
         ledger.begin()?;
         ledger.detect_restore()?;
+        ledger.remove_copied_notices()?;
         let push_signer = Signer::load_or_create(&mut ledger)?;
         ledger.commit()?;
         ledger.remove_stop_marks();
 
-        let gossip = match &config.gossip {
-            Some(address) => Some(Gossip::listen(address, &config, &mut ledger)?),
-            None => None,
-        };
         let watchers = ledger.watchers.clone();
         let watched_mailboxes = ledger.readers.common_room.clone();
         let tracked_mailboxes = ledger.readers.tracking_room();
-        let about = describe_relay(&config, gossip.as_ref(), &push_signer);
+        let about = describe_relay(&config, &push_signer);
 
         let (store, thread) =
             Store::start(ledger).map_err(|error| RelayError::Database(error.to_string()))?;
@@ -99,10 +95,6 @@ impl Relay {
         });
 
         let mut tasks = JoinSet::new();
-        if let Some(gossip) = gossip {
-            gossip.spawn(&context, &mut tasks);
-        }
-
         let server = Arc::new(Server::new(
             Arc::clone(&context),
             about,
@@ -217,7 +209,7 @@ fn connection_limit() -> Limit {
 }
 
 /// The answer to `GET /v1/relay`.
-fn describe_relay(config: &Config, gossip: Option<&Gossip>, push_signer: &Signer) -> RelayInfo {
+fn describe_relay(config: &Config, push_signer: &Signer) -> RelayInfo {
     let size = Limit {
         name: limits::SIZE_BYTES,
         max: config.size_max_bytes,
@@ -230,7 +222,6 @@ fn describe_relay(config: &Config, gossip: Option<&Gossip>, push_signer: &Signer
     let limits = limits
         .map(|limit| (limit.name.to_owned(), limit.max))
         .collect();
-    let gossip = gossip.map(|gossip| gossip.about.clone());
 
     RelayInfo {
         format: 1,
@@ -238,7 +229,6 @@ fn describe_relay(config: &Config, gossip: Option<&Gossip>, push_signer: &Signer
         round_s: config.round_s(),
         limits,
         allowance: None,
-        gossip,
         push_key: (!config.push_services.is_empty()).then(|| push_signer.public_key()),
     }
 }

@@ -13,12 +13,10 @@ mod calls;
 mod cards;
 mod frames;
 mod ledger;
-mod links;
 mod mailbox_pass;
 mod mailbox_read;
 mod mailboxes;
 mod openings;
-mod origins;
 mod passes;
 mod presence;
 mod pushes;
@@ -48,10 +46,7 @@ use std::{
 use allod_core::log_limiter::LogLimiter;
 use tokio::sync::{mpsc, oneshot};
 
-pub use self::{
-    bans::Ban,
-    links::{Link, LinkState},
-};
+pub use self::bans::Ban;
 pub(crate) use self::{
     calls::FrameHead,
     ledger::{FILE, Ledger, StorageStats, registered_name},

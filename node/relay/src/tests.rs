@@ -5,7 +5,7 @@ mod backups;
 mod boards;
 mod capacity;
 mod cards;
-mod linked_markets;
+mod copied_posts;
 mod mailboxes;
 mod passes;
 pub(crate) mod posts;
@@ -16,7 +16,7 @@ mod restores;
 mod vectors;
 
 use std::{
-    collections::{HashMap, HashSet},
+    collections::HashMap,
     net::SocketAddr,
     sync::{Arc, Mutex},
     time::Duration,
@@ -24,7 +24,7 @@ use std::{
 
 use allod_core::{
     domain_file::format_key,
-    relay::json::{BoardPage, ReadResponse, RelayInfo},
+    relay::json::{BoardPage, ReadResponse},
 };
 use allod_platform::locked;
 use allod_protocol::{
@@ -44,22 +44,17 @@ use tokio::{
 };
 
 use self::posts::{OFFERS, QUOTE_REQUESTS, START};
-use crate::{BoardFilter, Config, LinkState, Operator, Outside, Push, PushService, Relay};
+use crate::{BoardFilter, Config, Operator, Outside, Push, PushService, Relay};
 
 pub(crate) const ROUND: Duration = Duration::from_secs(600);
 
-/// The clock, the sellers' sites, and what each relay says about itself.
+/// The clock, the sellers' sites and the push services.
 #[derive(Default)]
 pub(crate) struct World {
     passed: Mutex<Duration>,
     /// What a domain answers about the key that [`posts::key`] gives it, if that is not yes.
     pub(crate) sites: Mutex<HashMap<String, CheckResult>>,
     pub(crate) fetches: Mutex<Vec<String>>,
-    pub(crate) relays: Mutex<HashMap<RelayUrl, RelayInfo>>,
-    /// The relays that were asked as strangers, and so at a public address alone.
-    pub(crate) strangers: Mutex<HashSet<String>>,
-    /// The relays that count as being on another machine.
-    pub(crate) far: Mutex<HashSet<RelayUrl>>,
     /// The pushes that were sent.
     pushes: Mutex<Vec<Push>>,
     /// What an endpoint answers, if that is not 201.
@@ -79,17 +74,6 @@ impl Outside for World {
         };
         locked(&self.fetches).push(domain);
         std::future::ready(keys).boxed()
-    }
-
-    fn is_local(&self, relay: &RelayUrl) -> bool {
-        !locked(&self.far).contains(relay)
-    }
-
-    fn fetch_about(&self, relay: RelayAccess) -> BoxFuture<'static, Option<RelayInfo>> {
-        if relay.named_by == NamedBy::Others {
-            locked(&self.strangers).insert(relay.url.to_string());
-        }
-        std::future::ready(locked(&self.relays).get(&relay.url).cloned()).boxed()
     }
 
     fn send_push(&self, push: Push) -> BoxFuture<'static, Option<u16>> {
@@ -122,7 +106,6 @@ impl World {
             round: ROUND,
             size_max_bytes: 1 << 30,
             carried: BoardFilter::default(),
-            gossip: Some("/ip4/127.0.0.1/tcp/0".to_owned()),
             metrics: None,
             push_services: PushService::of_browsers(),
         };
@@ -161,28 +144,14 @@ impl Stall {
             .unwrap();
         self.address = relay.address();
         self.relay = Some(relay);
-        let about = serde_json::from_value(self.call("GET relay", "", b"").await.unwrap()).unwrap();
-        locked(&self.world.relays).insert(self.config.url.clone(), about);
     }
 
     pub(crate) async fn stop(&mut self) {
-        locked(&self.world.relays).remove(&self.config.url);
         self.relay.take().unwrap().stop().await;
     }
 
     pub(crate) fn operator(&self) -> Operator {
         Operator::open(&self.config.home).unwrap()
-    }
-
-    pub(crate) async fn awaits_link(&self, other: &RelayUrl, state: LinkState) {
-        let has = async || {
-            self.operator()
-                .links()
-                .unwrap()
-                .iter()
-                .any(|it| it.relay == *other && it.state == Some(state))
-        };
-        until(state.as_str(), has).await;
     }
 
     /// Sends bytes as they are, and returns the whole answer.
@@ -336,13 +305,6 @@ pub(crate) const HOME: &str = "192.0.2.1";
 
 pub(crate) fn url(name: &str) -> RelayUrl {
     RelayUrl::parse(&format!("{name}.example")).unwrap()
-}
-
-pub(crate) async fn link(one: &Stall, other: &Stall) {
-    one.operator().link(&other.config.url).unwrap();
-    other.operator().link(&one.config.url).unwrap();
-    one.awaits_link(&other.config.url, LinkState::Linked).await;
-    other.awaits_link(&one.config.url, LinkState::Linked).await;
 }
 
 pub(crate) async fn until(what: &str, mut holds: impl AsyncFnMut() -> bool) {

@@ -2,7 +2,7 @@
 
 use std::{collections::BTreeSet, fs, path::Path};
 
-use crate::{engines, files, frames, gossip, provider, wire};
+use crate::{engines, files, frames, provider, relay_headers, wire};
 
 type Target = fn(&[u8]);
 
@@ -25,7 +25,7 @@ const TARGETS: &[(&str, Target)] = &[
     ("announcement", wire::announcement),
     ("post", wire::post),
     ("relayed", wire::relayed),
-    ("gossip", gossip::gossip),
+    ("relay_headers", relay_headers::relay_headers),
     ("stored", wire::stored),
     ("path", wire::path),
     ("cursor", wire::cursor),

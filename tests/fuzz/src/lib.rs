@@ -13,9 +13,9 @@ pub mod files;
 #[cfg(feature = "node")]
 pub mod frames;
 #[cfg(feature = "node")]
-pub mod gossip;
-#[cfg(feature = "node")]
 pub mod provider;
+#[cfg(feature = "node")]
+pub mod relay_headers;
 #[cfg(feature = "node")]
 pub mod relocation;
 #[cfg(feature = "node")]

@@ -1,33 +1,28 @@
-//! RELAY, MAILBOXES and LINKED: one relay under a million quote requests a day, one that carries a
-//! large shop, and ten linked relays of which three are killed.
+//! RELAY and MAILBOXES: one relay under a million quote requests a day, and one that carries a
+//! large shop.
 //!
-//! Each relay is a process of its own, which is this program started again. It is the product's
-//! relay, except that every seller's site says yes, and that `https://PORT.example` leads to that
-//! port on this machine.
+//! The relay is a process of its own, which is this program started again. It is the product's
+//! relay, except that every seller's site says yes.
 
 mod large_shop;
-mod linked;
 mod load;
 
 use std::{net::TcpListener, path::PathBuf, process::Command, sync::Arc, time::Duration};
 
-use allod_core::{domain_file::format_key, relay::json::RelayInfo};
+use allod_core::domain_file::format_key;
 use allod_harness::{BackgroundCommand, relay::seller_key};
-use allod_protocol::model::{
-    relay::{NamedBy, RelayAccess, RelayUrl},
-    time::Timestamp,
-};
+use allod_protocol::model::{relay::RelayUrl, time::Timestamp};
 use allod_relay::{BoardFilter, Config, Internet, Outside, Relay};
 use futures::{FutureExt, future::BoxFuture};
 
 use super::{machine, node::Dir};
 
 /// The first arguments that [`run`] takes.
-pub const NAMES: [&str; 4] = ["RELAY", "MAILBOXES", "LINKED", CHILD];
+pub const NAMES: [&str; 3] = ["RELAY", "MAILBOXES", CHILD];
 const CHILD: &str = "child-relay";
 const GOAL_MIB: f64 = 256.0;
 
-/// Runs `RELAY [SECONDS [READERS]]`, `MAILBOXES [MAILBOXES]` or `LINKED [QUOTE_REQUESTS]`.
+/// Runs `RELAY [SECONDS [READERS]]` or `MAILBOXES [MAILBOXES]`.
 ///
 /// # Errors
 /// If the arguments are not these.
@@ -45,10 +40,8 @@ pub fn run(name: &str, arguments: &[String]) -> Result<(), String> {
     machine::print();
     if name == "RELAY" {
         threads.block_on(load::run(number(0, 60)?, number(1, 5_000)?));
-    } else if name == "MAILBOXES" {
-        threads.block_on(large_shop::run(number(0, 100_000)?));
     } else {
-        threads.block_on(linked::run(number(0, 10_000)?));
+        threads.block_on(large_shop::run(number(0, 100_000)?));
     }
     Ok(())
 }
@@ -64,7 +57,6 @@ async fn child(home: PathBuf, port: &str) -> Result<(), String> {
         round: Duration::from_secs(1),
         size_max_bytes: 16 << 30,
         carried: BoardFilter::default(),
-        gossip: Some("/ip4/127.0.0.1/tcp/0".to_owned()),
         metrics: None,
         push_services: Vec::new(),
     };
@@ -101,22 +93,6 @@ impl Outside for ThisMachine {
 
     fn send_push(&self, push: allod_relay::Push) -> BoxFuture<'static, Option<u16>> {
         Internet.send_push(push)
-    }
-
-    fn is_local(&self, _: &RelayUrl) -> bool {
-        true
-    }
-
-    fn fetch_about(&self, relay: RelayAccess) -> BoxFuture<'static, Option<RelayInfo>> {
-        let local = format!(
-            "http://127.0.0.1:{}",
-            relay.url.host().trim_end_matches(".example")
-        );
-        let url = RelayUrl::parse(&local).expect("each relay is named after its port");
-        Internet.fetch_about(RelayAccess {
-            url,
-            named_by: NamedBy::Us { proxy: None },
-        })
     }
 }
 

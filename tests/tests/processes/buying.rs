@@ -437,11 +437,6 @@ fn strangers_at_two_relays_answer_once_each() {
 }
 
 #[test]
-fn a_quote_request_is_answered_by_a_company_that_knows_only_another_relay() {
-    holds_in("buying.py", "gossip");
-}
-
-#[test]
 fn quotes_and_a_choice_wait_while_everybody_is_away() {
     holds_in("buying.py", "asleep");
 }

@@ -114,7 +114,7 @@ async fn a_killed_relay_has_all_that_it_acknowledged() {
 }
 
 #[test]
-fn an_operator_is_told_what_is_wrong_and_how_each_link_stands() {
+fn an_operator_is_told_what_is_wrong() {
     let world = World::new(Engine::Redb);
     let home = world.uninitialised_node("relay");
     let other = world.uninitialised_node("other");
@@ -154,8 +154,7 @@ fn an_operator_is_told_what_is_wrong_and_how_each_link_stands() {
         json!({ "banned": "shop.example", "removed": 0 })
     );
     assert_eq!(
-        home.items("relay link b.example"),
-        [json!({ "relay": "https://b.example", "state": "unreachable" })]
+        home.expect_refusal("relay ban https://b.example").code,
+        "usage"
     );
-    assert!(home.items("relay unlink b.example").is_empty());
 }

@@ -55,8 +55,6 @@ pub struct RelayInfo {
     /// The number of customers for which the caller has proved an allowance. `limits` includes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub allowance: Option<u32>,
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub gossip: Option<Gossip>,
     /// The key that signs its pushes (RFC 8292): an uncompressed P-256 point in unpadded Base64url.
     /// A relay that sends none lacks it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -74,15 +72,6 @@ pub struct PushSubscription {
     /// Whether news causes no push, so that only the reminder does.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub muted: bool,
-}
-
-/// Where a relay listens for other relays.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Gossip {
-    /// A multiaddr.
-    pub address: String,
-    /// The libp2p peer id of its lasting key.
-    pub key: String,
 }
 
 /// The body of `POST /v1/cards/withdraw`.

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use allod_protocol::model::relay::{QuoteRequestId, RelayUrl};
+use allod_protocol::model::relay::QuoteRequestId;
 
 use super::ledger::Ledger;
 use crate::refusal::{Refusal, RequestResult};
@@ -13,8 +13,6 @@ pub enum Ban {
     /// The offers and quotes of this domain and of all below it.
     Domain(String),
     QuoteRequest(QuoteRequestId),
-    /// All that was posted at this other relay.
-    Origin(RelayUrl),
 }
 
 impl fmt::Display for Ban {
@@ -22,7 +20,6 @@ impl fmt::Display for Ban {
         match self {
             Self::Domain(domain) => domain.fmt(f),
             Self::QuoteRequest(id) => id.fmt(f),
-            Self::Origin(url) => url.fmt(f),
         }
     }
 }
@@ -45,19 +42,12 @@ impl Ledger {
                 self.close_quote_request(*id.as_bytes())?;
                 self.remove_notices("domain IS NULL AND id = ?", [id.as_bytes()])
             }
-            Ban::Origin(url) => self.remove_notices("origin = ?", [url.as_str()]),
         }
     }
 
-    /// Removes a ban, and returns whether it existed. If so, the linked relays are read again from
-    /// the start, since they still have the notices that it removed.
+    /// Removes a ban, and returns whether it existed.
     pub(crate) fn lift_ban(&self, ban: &Ban) -> RequestResult<bool> {
-        let was_banned = self.execute("DELETE FROM bans WHERE name = ?", [ban.to_string()])? > 0;
-        self.execute(
-            "UPDATE links SET cursor = '', state = NULL WHERE ?",
-            [was_banned],
-        )?;
-        Ok(was_banned)
+        Ok(self.execute("DELETE FROM bans WHERE name = ?", [ban.to_string()])? > 0)
     }
 
     pub(crate) fn bans(&self) -> RequestResult<Vec<String>> {
@@ -82,8 +72,8 @@ impl Ledger {
             .collect())
     }
 
-    /// Refuses a domain, a quote request or a relay, in its written form, if it is banned.
-    pub(crate) fn check_not_banned(&self, name: &str) -> RequestResult<()> {
+    /// Refuses a domain or a quote request, in its written form, if it is banned.
+    pub(super) fn check_not_banned(&self, name: &str) -> RequestResult<()> {
         if self.query_number("SELECT count(*) FROM bans WHERE name = ?", [name])? == 0 {
             Ok(())
         } else {

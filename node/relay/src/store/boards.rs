@@ -1,16 +1,15 @@
-//! The boards: each origin's notices, and the one listing that readers see of them.
+//! The boards: their notices, and the listing that readers see of them.
 //!
-//! A quote request is listed while its copy at any of its origins is open, and only an origin's own
-//! closing ends its copy. Of a seller's offers and withdrawals of one name, the latest wins,
-//! whichever origin brought it. A closing or a withdrawal is kept until the message that it ended
-//! would have expired, which for a seller means the longest life of any offer.
+//! A quote request is listed until its closing. Of a seller's offers and withdrawals of one name,
+//! the latest wins. A closing or a withdrawal is kept until the message that it ended would have
+//! expired, which for a seller means the longest life of any offer.
 
 use std::cmp::Ordering;
 
 use allod_core::relay::json::{BoardPage, PAGE_MAX};
 use allod_protocol::model::{
     codec::Coded,
-    relay::{Board, QuoteRequestId, RelayUrl},
+    relay::{Board, QuoteRequestId},
 };
 use data_encoding::HEXLOWER;
 use rusqlite::{Params, params};
@@ -20,11 +19,8 @@ use super::{
     mailboxes::encode_item,
 };
 use crate::{
-    limits::{
-        GONE_LISTED_FOR, NAMES_A_BOARD, OFFERS_A_BOARD, ORIGINS_A_SHARE, VERSIONS_A_NAME,
-        WEIGHT_MIN_BYTES, weight,
-    },
-    notice::{BoardEntry, Content, Notice, Statement},
+    limits::{GONE_LISTED_FOR, NAMES_A_BOARD, OFFERS_A_BOARD, VERSIONS_A_NAME, weight},
+    notice::{BoardEntry, Content, Notice},
     quota::ClientAddress,
     refusal::{Refusal, RequestResult},
 };
@@ -32,7 +28,6 @@ use crate::{
 /// A stored notice that competes with a new one for its slot.
 struct Rival {
     seq: i64,
-    is_same_origin: bool,
     /// How it ranks against the new notice.
     standing: Ordering,
     retained_until: i64,
@@ -41,38 +36,35 @@ struct Rival {
 }
 
 impl Ledger {
-    /// Signs and stores an offer or a withdrawal that was posted at this relay. The sender is
-    /// charged only if it is new.
+    /// Stores an offer or a withdrawal. The sender is charged only if it is new.
     pub(crate) fn post_offer(
         &mut self,
         entry: &BoardEntry,
         body: &[u8],
         from: ClientAddress,
     ) -> RequestResult<()> {
-        let notice = self.sign_notice(entry.board.to_string(), Content::Post(body.to_vec()));
-        if self.store_notice(&notice, entry, None)? {
+        let content = Content::Post(body.to_vec());
+        let notice = Notice::new(self.url.clone(), entry.board.to_string(), content);
+        if self.store_notice(&notice, entry)? {
             self.daily.bytes.charge(from, weight(body), self.now())?;
         }
         Ok(())
     }
 
-    /// Stores a notice that the linked relay `via` brought, or one of our own, in place of those
-    /// that it outranks, and updates the board's listing. Returns `true` if it is new, and `false`
-    /// for a duplicate. It refuses a notice that is outranked, banned, over a limit or from an
-    /// unverified seller.
-    pub(crate) fn store_notice(
+    /// Stores a notice in place of those that it outranks, and updates the board's listing. Returns
+    /// `true` if it is new, and `false` for a duplicate. It refuses a notice that is outranked,
+    /// banned, over a limit or from an unverified seller.
+    pub(super) fn store_notice(
         &mut self,
         notice: &Notice,
         entry: &BoardEntry,
-        via: Option<&RelayUrl>,
     ) -> RequestResult<bool> {
-        let board = &notice.statement.board;
-        let origin = notice.statement.origin.as_str();
+        let board = entry.board.to_string();
         let now = self.now();
         entry.check_not_ahead(now)?;
-        self.check_entry_not_banned(entry, origin)?;
+        self.check_entry_not_banned(entry)?;
 
-        let rivals = self.load_rivals(board, origin, entry)?;
+        let rivals = self.load_rivals(&board, entry)?;
         let is_outranked = rivals.iter().any(|rival| rival.standing.is_gt());
         // An expired message still ends an earlier one that would outlive it.
         let is_obsolete = entry.retained_until() <= now && rivals.is_empty();
@@ -80,41 +72,29 @@ impl Ledger {
             return Err(Refusal::Ended);
         }
 
-        let is_duplicate =
-            |rival: &Rival| rival.standing.is_eq() && rival.is_same_origin && !rival.is_removed;
+        let is_duplicate = |rival: &Rival| rival.standing.is_eq() && !rival.is_removed;
         if rivals.iter().any(is_duplicate) {
             return Ok(false);
         }
 
         let mut retained_until = to_sql_millis(entry.retained_until());
-        let mut replaces = false;
         for rival in &rivals {
-            if rival.standing.is_lt() || rival.is_same_origin {
-                retained_until = retained_until.max(rival.retained_until);
-                replaces = true;
-                self.execute("DELETE FROM notices WHERE seq = ?", [rival.seq])?;
-            }
+            retained_until = retained_until.max(rival.retained_until);
+            self.execute("DELETE FROM notices WHERE seq = ?", [rival.seq])?;
         }
 
-        // A notice's weight includes the rows that show readers that its predecessors are gone.
-        let sql =
-            "SELECT count(*) FROM listings WHERE board = ? AND slot = ? AND is_gone AND until > ?";
-        let gone_count = self.query_number(sql, params![board, entry.slot, to_sql_millis(now)])?;
         if entry.is_open() {
+            let sql = "SELECT count(*) FROM listings WHERE board = ? AND slot = ? AND is_gone AND until > ?";
+            let gone_count =
+                self.query_number(sql, params![board, entry.slot, to_sql_millis(now)])?;
             VERSIONS_A_NAME.check_total(gone_count + 1)?;
         }
-        let signed = notice.encode();
-        let weight = signed.len() + (1 + gone_count as usize) * WEIGHT_MIN_BYTES;
 
-        // What ends a stored message needs no space, and a quote request of our own was checked
-        // when it was posted.
-        let ends_stored_message = !entry.is_open() && replaces;
-        let is_own_quote_request = via.is_none() && entry.seller.is_none();
-        if !ends_stored_message && !is_own_quote_request {
+        // What ends a stored message needs no space, and a quote request was checked when it was
+        // posted.
+        let ends_stored_message = !entry.is_open() && !rivals.is_empty();
+        if !ends_stored_message && entry.seller.is_some() {
             self.require_free_space()?;
-            if let Some(via) = via {
-                self.check_share(via, origin, weight as u64)?;
-            }
         }
         self.check_seller(entry, rivals.is_empty())?;
 
@@ -125,8 +105,8 @@ impl Ledger {
             seq,
             board,
             entry.slot,
-            origin,
-            via.unwrap_or(&self.url).as_str(),
+            self.url.as_str(),
+            self.url.as_str(),
             entry.id,
             entry.rank,
             to_sql_millis(entry.until),
@@ -134,47 +114,58 @@ impl Ledger {
             domain,
             domain.map(registered_name),
             seller.map(|claim| claim.key),
-            weight as i64,
-            signed
+            notice.encode()
         ];
         self.execute(
-            "INSERT INTO notices VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+            "INSERT INTO notices VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?)",
             row,
         )?;
 
-        self.update_listing(board, entry.slot)?;
-        self.news.notify_one();
+        self.update_listing(&board, entry.slot)?;
         Ok(true)
     }
 
+    /// Takes the posts that came from other relays off the boards, since their closings and
+    /// withdrawals can't reach this one. Only the database of an earlier program has any.
+    ///
+    /// A seller's rows stay until they expire, so that nobody can post an offer again that they
+    /// have replaced or withdrawn.
+    pub(crate) fn remove_copied_notices(&self) -> RequestResult<()> {
+        // `usage` has a row for each origin, which spares a scan of all notices at each start.
+        let is_copied = "origin IN (SELECT origin FROM usage WHERE origin != ?)";
+        let removed = self.remove_notices(is_copied, [self.url.as_str()])?;
+        if removed > 0 {
+            tracing::warn!(
+                removed,
+                "the posts that came from other relays are taken off the boards"
+            );
+        }
+
+        // A closing at another relay must not outrank the same quote request here.
+        let sql = format!("DELETE FROM notices WHERE domain IS NULL AND {is_copied}");
+        self.execute(&sql, [self.url.as_str()])?;
+        // The ban of another relay's address covered only such posts.
+        self.execute("DELETE FROM bans WHERE name LIKE '%://%'", [])?;
+        Ok(())
+    }
+
     /// Loads the stored notices that compete with a new entry for its slot, which is one quote
-    /// request or one named offer of a seller. A seller's messages compete across origins, and
-    /// those about a quote request only within one origin.
-    fn load_rivals(
-        &self,
-        board: &str,
-        origin: &str,
-        entry: &BoardEntry,
-    ) -> RequestResult<Vec<Rival>> {
-        let sql = "SELECT seq, origin, rank, id, kept_until, signed IS NOT NULL FROM notices \
+    /// request or one named offer of a seller.
+    fn load_rivals(&self, board: &str, entry: &BoardEntry) -> RequestResult<Vec<Rival>> {
+        let sql = "SELECT seq, rank, id, kept_until, signed IS NULL FROM notices \
             WHERE board = ? AND slot = ?";
-        let rows: Vec<(i64, String, i64, [u8; 16], i64, bool)> =
+        let rows: Vec<(i64, i64, [u8; 16], i64, bool)> =
             self.query_rows(sql, params![board, entry.slot])?;
 
-        let mut rivals = Vec::new();
-        for (seq, rival_origin, rank, id, retained_until, has_body) in rows {
-            let is_same_origin = rival_origin == origin;
-            if entry.seller.is_some() || is_same_origin {
-                rivals.push(Rival {
-                    seq,
-                    is_same_origin,
-                    standing: (rank, id).cmp(&(entry.rank, entry.id)),
-                    retained_until,
-                    is_removed: !has_body,
-                });
-            }
-        }
-        Ok(rivals)
+        let rivals = rows
+            .into_iter()
+            .map(|(seq, rank, id, retained_until, is_removed)| Rival {
+                seq,
+                standing: (rank, id).cmp(&(entry.rank, entry.id)),
+                retained_until,
+                is_removed,
+            });
+        Ok(rivals.collect())
     }
 
     /// Reads the page of a board after the cursor `after`: new items, and the ids of those that are
@@ -218,7 +209,7 @@ impl Ledger {
         for (position, id, signed) in listed.into_iter().take(PAGE_MAX) {
             seq = position;
             let notice = signed.and_then(|signed| Notice::decode(&signed).ok());
-            match notice.map(|notice| notice.statement.content) {
+            match notice.map(Notice::into_content) {
                 Some(Content::Post(body)) => page.items.push(encode_item(id, &body)),
                 _ => page.gone.push(HEXLOWER.encode(&id)),
             }
@@ -241,17 +232,6 @@ impl Ledger {
         })
     }
 
-    /// Makes a notice with this relay as its origin.
-    pub(super) fn sign_notice(&self, board: String, content: Content) -> Notice {
-        Statement {
-            origin: self.url.clone(),
-            key: self.key.public().to_bytes(),
-            board,
-            content,
-        }
-        .sign(&self.key)
-    }
-
     /// Takes the quote requests and offers that the SQL `condition` selects off their boards, and
     /// returns how many there were. Their rows stay without a body. An even rank means a quote
     /// request or an offer.
@@ -266,10 +246,7 @@ impl Ledger {
         );
         let open: Vec<(i64, String, [u8; 16])> = self.query_rows(&sql, values)?;
         for (seq, board, slot) in &open {
-            self.execute(
-                "UPDATE notices SET signed = NULL, weight = ? WHERE seq = ?",
-                [WEIGHT_MIN_BYTES as i64, *seq],
-            )?;
+            self.execute("UPDATE notices SET signed = NULL WHERE seq = ?", [seq])?;
             self.update_listing(board, *slot)?;
         }
         Ok(open.len())
@@ -307,10 +284,9 @@ impl Ledger {
         Ok(())
     }
 
-    /// Refuses an entry whose origin, seller or quote request is banned. The closing of a banned
-    /// quote request passes.
-    fn check_entry_not_banned(&self, entry: &BoardEntry, origin: &str) -> RequestResult<()> {
-        self.check_not_banned(origin)?;
+    /// Refuses an entry whose seller or quote request is banned. The closing of a banned quote
+    /// request passes.
+    fn check_entry_not_banned(&self, entry: &BoardEntry) -> RequestResult<()> {
         match &entry.seller {
             Some(claim) => self.check_domain_not_banned(&claim.domain),
             None if entry.is_open() => {
@@ -347,26 +323,5 @@ impl Ledger {
             NAMES_A_BOARD.check_total(other_names.cast_unsigned() + 1)?;
         }
         self.check_proven(claim)
-    }
-
-    /// Refuses a notice of `weight` bytes if its origin, the link `via` that brought it, or all
-    /// links together would exceed their share of this relay's size.
-    fn check_share(&self, via: &RelayUrl, origin: &str, weight: u64) -> RequestResult<()> {
-        let all_links_max = self.size_max_bytes / 2;
-        let link_count = self.query_number("SELECT count(*) FROM links", [])?;
-        let link_max = all_links_max / link_count.max(1);
-
-        let shares = [
-            ("origin =", origin, link_max / ORIGINS_A_SHARE),
-            ("via =", via.as_str(), link_max),
-            ("via !=", self.url.as_str(), all_links_max),
-        ];
-        for (condition, relay, max_bytes) in shares {
-            let sql = format!("SELECT sum(weight) FROM usage WHERE {condition} ?");
-            if self.query_number(&sql, [relay])? + weight > max_bytes {
-                return Err(Refusal::FULL);
-            }
-        }
-        Ok(())
     }
 }

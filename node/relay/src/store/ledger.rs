@@ -8,7 +8,6 @@ use std::{
 };
 
 use allod_core::relay::json::Item;
-use allod_crypto::SigningIdentity;
 use allod_platform::{disk, file, rng};
 use allod_protocol::model::{
     relay::{MailboxName, RelayUrl},
@@ -17,7 +16,6 @@ use allod_protocol::model::{
 use allod_text::sender_names::registered_domain;
 use rand_core::Rng as _;
 use rusqlite::{Connection, OptionalExtension, Params, Row, params, types::FromSql};
-use tokio::sync::Notify;
 
 use super::{
     call_table::Calls,
@@ -29,8 +27,7 @@ use super::{
 };
 use crate::{
     limits::{
-        self, DAY, DISK_RESERVE_BYTES, MAILBOX_UNREAD_DAYS, PROOF_STALE, SWEEP_ROWS,
-        WEIGHT_MIN_BYTES, weight,
+        self, DAY, DISK_RESERVE_BYTES, MAILBOX_UNREAD_DAYS, SWEEP_ROWS, WEIGHT_MIN_BYTES, weight,
     },
     outside::Outside,
     quota::{AddressQuota, ClientAddress, Quota},
@@ -55,7 +52,6 @@ pub(crate) struct Ledger {
     pub(super) home: PathBuf,
     outside: Arc<dyn Outside>,
     pub(crate) url: RelayUrl,
-    pub(crate) key: SigningIdentity,
     /// A random number that identifies this database, so that a cursor from another is recognised.
     pub(super) database_id: u64,
     pub(crate) size_max_bytes: u64,
@@ -76,8 +72,6 @@ pub(crate) struct Ledger {
     pub(super) reads: AddressQuota,
     /// What was read of each mailbox beyond its reader's allowance.
     pub(super) spare_reads: Quota,
-    /// Is notified when a notice was stored.
-    pub(crate) news: Arc<Notify>,
 }
 
 /// What each address has used today.
@@ -171,8 +165,8 @@ impl Ledger {
         url: Option<&RelayUrl>,
         outside: Arc<dyn Outside>,
     ) -> rusqlite::Result<Option<Self>> {
-        // SQLite would make the file, which holds the relay's key, readable for all. It reports a
-        // failure itself.
+        // SQLite would make the file, which holds the key for pushes, readable for all. It reports
+        // a failure itself.
         if !home.join(FILE).exists() {
             let _ = file::private().open(home.join(FILE));
         }
@@ -189,9 +183,8 @@ impl Ledger {
             _ => return Ok(None),
         }
 
-        let sql = "SELECT url, seed, disk FROM relay";
-        let (url, seed, disk): (String, [u8; 32], i64) =
-            db.query_row(sql, [], |row| row.try_into())?;
+        let sql = "SELECT url, disk FROM relay";
+        let (url, disk): (String, i64) = db.query_row(sql, [], |row| row.try_into())?;
 
         Ok(Some(Self {
             db,
@@ -200,7 +193,6 @@ impl Ledger {
             url: url
                 .try_into()
                 .map_err(|why: &str| rusqlite::Error::ToSqlConversionFailure(why.into()))?,
-            key: SigningIdentity::from_bytes(&seed),
             database_id: disk.cast_unsigned(),
             size_max_bytes: u64::MAX,
             is_full: false,
@@ -216,7 +208,6 @@ impl Ledger {
             daily: DailyQuotas::new(),
             reads: AddressQuota::new(limits::READ_BYTES_A_MINUTE, Duration::from_secs(60)),
             spare_reads: Quota::new(limits::SPARE_READ_BYTES_A_MINUTE, Duration::from_secs(60)),
-            news: Arc::default(),
         }))
     }
 
@@ -293,13 +284,11 @@ impl Ledger {
         }
 
         // A row has expired once its column is at or below the bound.
-        let stale = to_sql_millis(self.now().before(PROOF_STALE));
         let tables = [
             ("messages", "seq", "until", now),
             ("quote_requests", "id", "until", now),
             ("notices", "seq", "kept_until", now),
             ("listings", "seq", "until", now),
-            ("origins", "url", "checked", stale),
             ("backups", "name", "until", now),
             ("cards", "rowid", "until", now),
             (
@@ -464,14 +453,13 @@ impl Ledger {
     }
 }
 
-/// Creates the tables, the relay's key and the database's id.
+/// Creates the tables and the database's id.
 fn create_schema(db: &Connection, url: &RelayUrl) -> rusqlite::Result<()> {
-    let seed = SigningIdentity::random(&mut rng()).to_bytes();
     let disk = rng().next_u64().cast_signed();
     db.execute_batch(concat!("BEGIN IMMEDIATE;", include_str!("schema.sql")))?;
     db.execute(
-        "INSERT INTO relay VALUES (?, ?, ?, 0, '')",
-        params![url.as_str(), *seed, disk],
+        "INSERT INTO relay VALUES (?, randomblob(32), ?, 0, '')",
+        params![url.as_str(), disk],
     )?;
     db.execute_batch(&format!("PRAGMA user_version = {FORMAT}; COMMIT"))
 }

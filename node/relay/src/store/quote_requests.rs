@@ -20,7 +20,7 @@ use super::{
     mailboxes::CLOSING,
 };
 use crate::{
-    notice::{BoardEntry, Content},
+    notice::{BoardEntry, Content, Notice},
     quota::ClientAddress,
     refusal::{Refusal, RequestResult},
 };
@@ -115,10 +115,8 @@ impl Ledger {
                     until: from_sql_millis(until),
                 },
             };
-            let notice = self.sign_notice(board, content);
-            match self.with_savepoint(|ledger| {
-                ledger.store_notice(&notice, &notice.statement.to_entry()?, None)
-            }) {
+            let notice = Notice::new(self.url.clone(), board, content);
+            match self.with_savepoint(|ledger| ledger.store_notice(&notice, &notice.to_entry()?)) {
                 Ok(_) | Err(Refusal::Ended | Refusal::Banned | Refusal::Malformed(_)) => {}
                 Err(fault) => return Err(fault),
             }

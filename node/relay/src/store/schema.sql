@@ -1,5 +1,6 @@
 -- Times are milliseconds since 1970. A `seq` is microseconds since 1970, raised where needed so that it only grows.
 
+-- `seed` and `carried` are unused.
 CREATE TABLE relay (
     url TEXT NOT NULL,
     seed BLOB NOT NULL,
@@ -41,13 +42,13 @@ CREATE INDEX quote_requests_by_mailbox ON quote_requests (mailbox);
 CREATE INDEX quote_requests_by_until ON quote_requests (until);
 CREATE INDEX quote_requests_due ON quote_requests (state) WHERE state IN ('waiting', 'closing');
 
--- Each origin's last word about each slot. A row without `signed` was removed here, and is only remembered.
+-- The last word about each slot. `signed` holds the notice, and a row without it was removed and is only remembered.
+-- A new row has this relay's address as `origin` and `via`, and a `weight` of 0.
 CREATE TABLE notices (
     seq INTEGER PRIMARY KEY,
     board TEXT NOT NULL,
     slot BLOB NOT NULL,
     origin TEXT NOT NULL,
-    -- The linked relay that brought it, or our own address.
     via TEXT NOT NULL,
     id BLOB NOT NULL,
     rank INTEGER NOT NULL,
@@ -64,7 +65,7 @@ CREATE INDEX notices_by_origin ON notices (origin, seq);
 CREATE INDEX notices_by_until ON notices (kept_until);
 CREATE INDEX notices_by_registered ON notices (registered, board) WHERE registered IS NOT NULL;
 
--- What each linked relay brought from each origin.
+-- The origins of the notices, by which a start finds those that an earlier program copied from other relays.
 CREATE TABLE usage (via TEXT, origin TEXT, weight INTEGER NOT NULL, PRIMARY KEY (via, origin)) WITHOUT ROWID;
 CREATE INDEX usage_by_origin ON usage (origin);
 CREATE TRIGGER notice_added AFTER INSERT ON notices BEGIN
@@ -101,13 +102,12 @@ CREATE TABLE sellers (
 ) WITHOUT ROWID;
 CREATE INDEX sellers_by_due ON sellers (due);
 
--- A domain, a quote request's id in its written form, or an origin's address.
+-- A domain, or a quote request's id in its written form.
 CREATE TABLE bans (name TEXT PRIMARY KEY) WITHOUT ROWID;
 
--- `state` is missing until the running relay has seen the link, and `trying` until it knows.
+-- This table and the next two belong to the format, and are unused.
 CREATE TABLE links (url TEXT PRIMARY KEY, state TEXT, cursor TEXT NOT NULL) WITHOUT ROWID;
 
--- Where a link's notices of one origin had to be passed over, and when they are read again.
 CREATE TABLE gaps (
     via TEXT REFERENCES links ON DELETE CASCADE,
     origin TEXT,
@@ -117,7 +117,6 @@ CREATE TABLE gaps (
     PRIMARY KEY (via, origin)
 ) WITHOUT ROWID;
 
--- The keys that other relays' own routes named.
 CREATE TABLE origins (
     url TEXT PRIMARY KEY,
     registered TEXT NOT NULL,

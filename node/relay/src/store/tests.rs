@@ -19,12 +19,12 @@ use crate::{
     limits::{
         BYTES_A_DAY, DAY, FRAME_BYTES_A_DAY, READ_BYTES_A_MINUTE, SHORT_FRAME_BYTES, SLOTS_A_DAY,
     },
-    notice::{Content, Statement},
+    notice::{Content, Notice},
     quota::ClientAddress,
     refusal::{Refusal, RequestResult},
     tests::{
         World,
-        posts::{OFFERS, START, choice, key, offer_for, relayed, withdrawal},
+        posts::{OFFERS, START, choice, offer_for, relayed},
         url,
     },
 };
@@ -57,21 +57,12 @@ fn fill_relay(ledger: &mut Ledger) {
     ledger.begin().unwrap();
 }
 
-/// Takes a proven seller's post from a link.
-fn take(ledger: &mut Ledger, origin: &str, post: Vec<u8>) -> RequestResult<bool> {
-    let signer = key(origin);
-    let board = OFFERS.to_owned();
-    let content = Content::Post(post);
-    let notice = Statement {
-        origin: url(origin),
-        key: signer.public().to_bytes(),
-        board,
-        content,
-    }
-    .sign(&signer);
-    let entry = notice.statement.to_entry()?;
+/// Stores a proven seller's post.
+fn take(ledger: &mut Ledger, post: Vec<u8>) -> RequestResult<bool> {
+    let notice = Notice::new(url("one"), OFFERS.to_owned(), Content::Post(post));
+    let entry = notice.to_entry()?;
     ledger.record_proof(entry.seller.as_ref().unwrap(), CheckResult::Named)?;
-    ledger.with_savepoint(|ledger| ledger.store_notice(&notice, &entry, Some(&url("two"))))
+    ledger.with_savepoint(|ledger| ledger.store_notice(&notice, &entry))
 }
 
 #[test]
@@ -220,39 +211,18 @@ fn one_address_leaves_room_for_the_frames_of_others() {
 }
 
 #[test]
-fn copies_of_a_withdrawal_under_many_origins_stay_within_the_links_share() {
-    let (_, mut ledger, _home) = ledger();
-    ledger.size_max_bytes = 16 * 1_024;
-    let mut copies = (0..20).map(|number| {
-        take(
-            &mut ledger,
-            &format!("m{number}"),
-            withdrawal("volt.example", "A", 0),
-        )
-    });
-    assert_eq!(
-        (copies.next(), copies.find(Result::is_err)),
-        (Some(Ok(true)), Some(Err(Refusal::FULL)))
-    );
-}
-
-#[test]
 fn a_replacement_that_came_after_it_expired_still_ends_the_old_offer() {
     let (world, mut ledger, _home) = ledger();
     world.pass(2 * DAY);
     assert_eq!(
-        take(&mut ledger, "two", offer_for(DAY, "volt.example", "A", 1)),
+        take(&mut ledger, offer_for(DAY, "volt.example", "A", 1)),
         Ok(true)
     );
 
     world.pass(360 * DAY);
     ledger.remove_expired().unwrap();
     assert_eq!(
-        take(
-            &mut ledger,
-            "two",
-            offer_for(365 * DAY, "volt.example", "A", 0)
-        ),
+        take(&mut ledger, offer_for(365 * DAY, "volt.example", "A", 0)),
         Err(Refusal::Ended)
     );
 }

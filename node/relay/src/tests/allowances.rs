@@ -1,6 +1,9 @@
 //! What an allowance gives to a company, and to nobody else.
 
-use allod_core::relay::allowance_proof::{AllowanceProof, HEADER};
+use allod_core::relay::{
+    allowance_proof::{AllowanceProof, HEADER},
+    json::RelayInfo,
+};
 use allod_protocol::{
     model::relay::MailboxName,
     peer::company_key::RELAY_DOMAIN,

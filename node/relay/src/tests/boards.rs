@@ -8,7 +8,7 @@ use super::{
 };
 use crate::{Ban, limits::DAY};
 
-fn id(body: &[u8]) -> String {
+pub(super) fn id(body: &[u8]) -> String {
     HEXLOWER.encode(&Post::id(body))
 }
 
@@ -333,6 +333,29 @@ async fn a_seller_is_checked_again_and_loses_its_offers_when_denied_or_silent_fo
     locked(&world.sites).clear();
     relay.offer(&denied).await.unwrap();
     relay.shows(OFFERS, &[&denied, &good]).await;
+}
+
+#[tokio::test]
+async fn a_relay_carries_only_its_boards() {
+    let world = Arc::<World>::default();
+    let mut relay = world
+        .relay_with("one", |config| {
+            config.carried.categories = vec![Category::Bank]
+        })
+        .await;
+    let night = offer("volt.example", "Night", 0);
+    assert_eq!(relay.offer(&night).await, refused("not_found"));
+    assert_eq!(
+        relay.call(&format!("GET boards/{OFFERS}"), "", b"").await,
+        refused("not_found")
+    );
+    assert!(locked(&world.fetches).is_empty());
+
+    relay.stop().await;
+    relay.config.carried = BoardFilter::default();
+    relay.start().await;
+    relay.offer(&night).await.unwrap();
+    relay.shows(OFFERS, &[&night]).await;
 }
 
 #[tokio::test]

@@ -635,23 +635,6 @@ async fn a_home_serves_one_relay_of_one_address_and_is_not_a_persons() {
     };
     assert!(matches!(start(taken).await, RelayError::Listen { .. }));
 
-    let gossip = Some(
-        locked(&world.relays)[&config.url]
-            .gossip
-            .clone()
-            .unwrap()
-            .address,
-    );
-    assert!(matches!(
-        start(Config {
-            home: home.clone(),
-            gossip,
-            ..config.clone()
-        })
-        .await,
-        RelayError::Listen { .. }
-    ));
-
     std::fs::write(home.join("vault"), b"").unwrap();
     assert!(matches!(
         start(Config {
@@ -661,10 +644,8 @@ async fn a_home_serves_one_relay_of_one_address_and_is_not_a_persons() {
         .await,
         RelayError::NodeHome
     ));
-    assert!(Operator::is_gossiping(&config.home));
 
     relay.stop().await;
-    assert!(!Operator::is_gossiping(&config.home));
     assert!(matches!(
         start(Config {
             url: url("two"),

@@ -34,7 +34,7 @@ pub(crate) fn secret(number: usize) -> MailboxSecret {
     MailboxSecret::from_bytes(sha256(&[&(number as u64).to_le_bytes()]))
 }
 
-/// The key of a seller or a relay of this name.
+/// The key of a seller or a company of this name.
 pub(crate) fn key(name: &str) -> SigningIdentity {
     SigningIdentity::from_bytes(&sha256(&[name.as_bytes()]))
 }

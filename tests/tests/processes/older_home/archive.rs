@@ -92,15 +92,11 @@ impl Archive {
     pub fn relay_command(&self, relay: &Node) -> Command {
         let url = self.text("/relay");
         let (_, port) = url.rsplit_once(':').unwrap();
-        // Only gossip shows a relay's key.
-        let gossip = format!("/ip4/{}/tcp/{port}", self.text("/host"));
-        let line = format!(
-            "relay serve --url {url} --listen 127.0.0.1:{port} --round 1s --gossip {gossip}"
-        );
+        let line = format!("relay serve --url {url} --listen 127.0.0.1:{port} --round 1s");
         self.command(relay, &line)
     }
 
-    /// Starts the relay of this node's folder, and checks that it has its keys and its boards.
+    /// Starts the relay of this node's folder, and checks that it has its key and its boards.
     pub fn start_relay(&self, relay: &Node) -> BackgroundCommand {
         let mut running = BackgroundCommand::start(&mut self.relay_command(relay));
         running.next_json();
@@ -110,7 +106,7 @@ impl Archive {
             let client = Client::tcp(address, Duration::from_secs(60)).unwrap();
             let call = client.call(&format!("GET {path}"), &format!("host: {address}"), "");
             let now = call.unwrap().json();
-            for member in ["url", "gossip", "push_key", "items"] {
+            for member in ["url", "push_key", "items"] {
                 if let Some(before) = before.get(member) {
                     assert_eq!(&now[member], before, "{path}: {member}");
                 }
