@@ -152,7 +152,7 @@ def drop_what_ran_out(state):
 
 
 def follow_or_postpone(state, person):
-    """A shard that is down must not hold up the customers of the others. Its own keep their copies meanwhile."""
+    """One customer who can't be read now must not hold up the others. She keeps her copy meanwhile."""
     try:
         follow(state, person)
     except urllib.error.HTTPError as error:
@@ -176,7 +176,7 @@ def read_feed(state):
             follow_or_postpone(state, identifier["code"].removeprefix(MARK))
     for item in page["items"]:
         follow(state, item["person"])
-    # Only now may customers read that their copies are gone. An empty page is confirmed too, for a shard that was down.
+    # Only now may customers read that their copies are gone.
     allod("POST", "/v1/feed/done", {"cursor": page["cursor"]})
     state.execute("REPLACE INTO feed VALUES (1, ?)", [page["cursor"]])
 

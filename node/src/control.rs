@@ -19,10 +19,7 @@ const DESCRIPTION: &str = "\
 /// What the document of all operations adds.
 const ABOUT_UNSTABLE: &str = "\
     Any later version may change or remove an operation whose `x-stability` is `unstable`. \
-    `/v1/openapi-stable.json` has only the others. Shards are experimental. In a company with \
-    several, the header `allod-shard` has that shard alone answer. Without it, customers, \
-    downloads, rights, proposals, breaches and asking everybody cover all shards, and an answer \
-    names those that it leaves out in its member `missing`.";
+    `/v1/openapi-stable.json` has only the others.";
 
 /// The routes that a node inside another program lacks.
 pub(crate) fn routes() -> Routes {

@@ -1,7 +1,7 @@
 //! Adds the page, imports, assistants and a household's features to a node.
 
 use std::{
-    sync::{Arc, OnceLock, Weak},
+    sync::{Arc, OnceLock},
     time::Duration,
 };
 
@@ -9,7 +9,6 @@ use allod::runtime::extension::Extension;
 use allod_api::LimitKind;
 use allod_app::server::{Api, Hooks, Routes};
 use allod_client::Direct;
-use allod_company::shards::Shards;
 use allod_core::{computer::COMPUTER, limits::SHUTDOWN_TIMEOUT, system::Environment};
 use allod_daemon::{
     HasNode,
@@ -87,9 +86,6 @@ impl Extension for ProgramExtension {
 
     fn start(&self, api: &Api) {
         self.page.set_is_company(api.is_company());
-        if let Some(shards) = api.extension::<Arc<Shards>>() {
-            self.page.set_shards(WeakShards(Arc::downgrade(shards)));
-        }
         api.state::<OnceLock<Page>>()
             .get_or_init(|| self.page.clone());
 
@@ -165,18 +161,5 @@ impl Preferences for ProgramExtension {
 
     fn uses_keyring(&self) -> bool {
         self.page.uses_keyring()
-    }
-}
-
-/// The shards as the page sees them. It must not keep this node's shard alive.
-struct WeakShards(Weak<Shards>);
-
-impl allod_page::server::Shards for WeakShards {
-    /// The number of this node's shard, and the numbers of all shards of the company.
-    fn numbers(&self) -> Option<(u8, Vec<u8>)> {
-        let shards = self.0.upgrade()?;
-        let members = shards.members();
-        let numbers = members.iter().map(|member| member.row.shard).collect();
-        Some((shards.own_shard(), numbers))
     }
 }

@@ -53,7 +53,7 @@ impl TestHome {
             extension: self.extension(),
             make_opener: {
                 let script = Arc::clone(script);
-                Box::new(move |_| make_opener(&script))
+                Box::new(move |_, _| make_opener(&script))
             },
             ..DaemonConfig::new(self.dir())
         }

@@ -1,7 +1,6 @@
 //! Parses the command line, runs the command, and returns the exit code.
 
 mod help;
-mod shards;
 mod usage;
 
 use std::{
@@ -296,8 +295,7 @@ fn run_client_command(session: &Session, verb: Feature, matches: &ArgMatches) ->
 }
 
 /// Runs a command with the steps around it. Before, it asks for the passphrase if an assistant
-/// makes that necessary, and selects the shard. Afterwards, it prints notes about shards and
-/// reminds of open asks.
+/// makes that necessary. Afterwards, it reminds of open asks.
 async fn run_with_hooks(session: &Session, verb: Feature, matches: &ArgMatches) -> CliResult {
     if rescue::is_needed(session, &verb).await {
         return rescue::run(session, verb).await;
@@ -306,11 +304,8 @@ async fn run_with_hooks(session: &Session, verb: Feature, matches: &ArgMatches) 
     let words = usage::command_words(matches);
     let name = words.join(" ");
     assistants::prompt_for_passphrase_if_needed(session, &name).await?;
-    let is_by_name = shards::select_shard(session, &name, matches).await?;
 
     let outcome = allod_cli::run(session, verb).await;
-
-    shards::explain_outcome(session, &outcome, is_by_name);
     if outcome.is_ok() && Feature::notes(&words).reminds_of_asks {
         asks::remind_of_open_asks(session).await;
     }

@@ -100,14 +100,24 @@ use crate::{
     },
     model::{
         id::{OutboundId, RelationshipId},
+        target::IS_PHONE_BUILD,
         time::{Now, Timestamp},
     },
-    operations::{feed_updates, relocation::Departure, restore::former_keys::FormerKeys, shared},
+    operations::{
+        feed_updates,
+        relocation::Departure,
+        restore::former_keys::FormerKeys,
+        takeover::{self, ShardPlace},
+    },
     peer::{
         backlog::Backlog, home_kind, pairing::Pairings, platform::Platform,
         quiet_start::StartCause, relationship::Relationship,
     },
-    sharing::{reading::ReadCache, reassign, usage, usage::UseCounter},
+    sharing::{
+        reading::ReadCache,
+        reassign,
+        usage::{self, UseCounter},
+    },
     step::{
         command::{NodeKind, PeerState},
         effect::{Channel, Effect, Message},
@@ -166,6 +176,8 @@ pub struct Settings {
     pub platform: Platform,
     /// What has started it. After a code, a person's node leaves her companies alone for a while.
     pub started_by: StartCause,
+    /// Its place in a store in PostgreSQL, if it has one.
+    pub shard: Option<ShardPlace>,
 }
 
 impl Settings {
@@ -178,6 +190,7 @@ impl Settings {
             carrier: false,
             platform: Platform::Computer,
             started_by: StartCause::Owner,
+            shard: None,
         }
     }
 
@@ -298,6 +311,9 @@ impl Engine {
 
         let mut engine = Self { vault, state };
         let mut tx = Tx::new(view, &engine.vault, rng, now);
+        if !IS_PHONE_BUILD && let Some(place) = engine.state.settings.shard {
+            takeover::prepare(&mut tx, place)?;
+        }
         engine
             .state
             .resume_work(&mut tx)
@@ -769,7 +785,6 @@ impl EngineState {
         self.review_rests_after_rules(tx);
         self.emit_record_events(tx)?;
         feed_updates::apply_writes(tx)?;
-        shared::mark_changed_items(tx)?;
         Ok(self.update_census(tx)?)
     }
 

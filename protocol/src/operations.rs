@@ -19,6 +19,6 @@ pub mod restore;
 pub mod review;
 pub mod revision;
 pub mod scan;
-pub mod shared;
+pub mod takeover;
 pub mod upgraded;
 pub mod view;

@@ -10,7 +10,7 @@ pub mod job;
 pub mod outside_secrets;
 pub(crate) mod pack;
 pub mod secret;
-pub mod shared;
+pub(crate) mod shard;
 pub mod short_id;
 pub mod store;
 pub mod table;

@@ -8,19 +8,17 @@ import datetime
 import functools
 import http.server
 import json
-import os
 import random
 import re
 import shutil
 import threading
 import time
 import types
-import urllib.request
 import zoneinfo
 from decimal import Decimal as D
 
-from lab import EXE, WEB, Home, run, shows
-from nodes import eventually, free_port, pair
+from lab import run, shows
+from nodes import eventually, pair
 
 BASE32, BASE58 = "0123456789abcdefghjkmnpqrstvwxyz", "123456789ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz"
 PARIS = zoneinfo.ZoneInfo("Europe/Paris")
@@ -311,79 +309,6 @@ def strangers(lab):
     assert len(ana.do("peer", "list")) == 1
 
 
-def two_shards(lab, first):
-    """Moves a company into the database that ALLOD_DATABASE names, and returns its second shard."""
-    second = Home(EXE, lab.base, "second")
-    lab.nodes.append(second)
-    second.listen, second.domain = [f"/ip4/{WEB}/tcp/{free_port()}"], first.domain
-    url, secret = file(lab, "url", os.environ["ALLOD_DATABASE"]), file(lab, "secret", os.urandom(32).hex())
-    first.stop()
-    for node, how in ((first, ["move"]), (second, ["join", "--shard", "new"])):
-        node.do("admin", "store", *how, "--url-file", url, "--secret-file", secret)
-        node.gateway = f"127.0.0.1:{free_port()}"
-        with open(node.home / "config.toml", "a") as config:
-            config.write(f'\n[gateway]\naddress = "{node.gateway}"\n')
-        node.start()
-    soon(lambda: all(len(json.loads(n.do("admin", "domain")["file"])["shards"][1]) for n in (first, second)), "both shards")
-    return second
-
-
-def shards(lab):
-    "Two shards post an offer once, tell their followers, list all quote requests, and are found again after a move."
-    assert "ALLOD_DATABASE" in os.environ, "this scenario needs the URL of a database in ALLOD_DATABASE"
-    m, price = lab.relay(), lambda once: {"currency": "EUR", "once": once}
-    volt = lab.company("volt")
-    volt.do("offer", "publish", tariff(lab, "Cart", price("90.00"), category="moving"))
-    second = two_shards(lab, volt)
-    assert second.do("admin", "domain")["is_outdated"]
-    lab.sites[volt.domain] = second.do("admin", "domain")["file"]
-    second.do("relay", "add", m.url, "--sell", "moving", "--area", "FR", "--yes")
-    key = second.do("admin", "key", "add", "pricing", "--scope", "offers")["secret"]
-
-    def call(node, path, body=None):
-        headers, data = {"Authorization": f"Bearer {key}"}, body and json.dumps(body).encode()
-        request = urllib.request.Request(f"http://{node.gateway}/v1/{path}", data, headers)
-        return json.load(urllib.request.urlopen(request))
-
-    ana, ben = person(lab, m), person(lab, name="bonaventure")
-    pair(second, ben)
-    ben.do("offer", "follow", "volt", "--category", "moving")
-    van = second.do("offer", "publish", tariff(lab, "Van", price("810.00"), category="moving"))
-    his, hers = quote_request(ben, "moving"), published(ana, "moving")
-    offers(ben, his, 2)
-    soon(lambda: len(m.board("offers/moving/FR")) == 2, "each offer on the board, once")
-    ben.do("quote", "send", his, "volt", "--yes")
-    soon(lambda: len(volt.do("quote", "received")) == 2, "the quote requests of both shards")
-    page = call(second, "received-quote-requests?limit=1")
-    quote_requests = page["items"] + call(volt, f"received-quote-requests?limit=1&after={page['next']}")["items"]
-    assert [one.get("peer", "")[:2] for one in quote_requests] == ["", "c-"] and page["found"] == 2, quote_requests
-    second.do("offer", "make", quote_requests[0]["quote_request"], "--price", "20.00 EUR", "--ask", NAME)
-    call(volt, f"received-quote-requests/{quote_requests[1]['quote_request']}/offers", {"price": "30.00 EUR"})
-    assert offers(ben, his, 3)[0]["price"] == "30.00 EUR"
-    choose(ana, next(one for one in offers(ana, hers, 3) if one["name"] == "Van"), volt)
-    ben.do("offer", "accept", next(one for one in offers(ben, his, 3) if one["name"] == "Van")["offer"], "--yes")
-    soon(lambda: len(call(second, f"offers/{van['offer']}")["chosen_by"]) == 2, "the choices on both shards")
-    soon(lambda: volt.do("offer", "sent") == second.do("offer", "sent"), "one view for the commands")
-    soon(lambda: call(volt, "offers") == call(second, "offers"), "one view at the gateways")
-    page = call(volt, "offers?limit=3")
-    both = [one["offer"] for one in page["items"] + call(second, f"offers?after={page['next']}")["items"]]
-    assert both == [one["offer"] for one in volt.do("offer", "sent")] and both.index(van["offer"]) == len(both) - 2 == 2, both
-
-    volt.stop()
-    gone = second.do("offer", "withdraw", van["offer"])
-    assert (gone["state"], gone["missing"]) == ("queued", [0]), gone
-    volt.start()
-    soon(lambda: call(second, f"offers/{van['offer']}")["state"] == "sent", "the withdrawal at the market")
-
-    soon(lambda: second.get(NAME, "bonaventure") and ben.do("peer", "list")[0]["domain"]["state"] == "proven", "his loan")
-    second.stop()
-    second.listen = [f"/ip4/{WEB}/tcp/{free_port()}"]
-    second.start()
-    ben.do("revoke", "volt", "--yes")
-    lab.sites[volt.domain] = second.do("admin", "domain")["file"]
-    eventually(lambda: not ben.do("peer", "show", "volt").get("undelivered"), 120, 1, "the revocation at the moved shard")
-
-
 def asleep(lab):
     "The person sleeps, companies come and go, the market is killed: quotes and the choice wait."
     m = lab.relay()
@@ -611,7 +536,6 @@ if __name__ == "__main__":
             midata,
             alone,
             strangers,
-            shards,
             asleep,
             unchosen,
             rounds,

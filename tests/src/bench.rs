@@ -77,8 +77,7 @@ pub fn run(names: &[String]) -> Result<(), String> {
         let known: Vec<&str> = WORKLOADS.iter().map(|(name, _)| *name).collect();
         return Err(format!(
             "no workload is called {stranger}: there are {}",
-            known.join(", ")
-                + ", and CUSTOMERS, SHARDS, HEALTH, MAIL, RELAY and MAILBOXES alone"
+            known.join(", ") + ", and CUSTOMERS, SHARDS, HEALTH, MAIL, RELAY and MAILBOXES alone"
         ));
     }
 

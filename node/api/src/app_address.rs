@@ -4,7 +4,7 @@ operations! {
     /// The app's address.
     GET "/v1/app" ShowApp -> AppJson, is_for_computers = true;
 
-    /// Sets the app's address, for all shards. Each code and invitation then has a `link`, also the
+    /// Sets the app's address. Each code and invitation then has a `link`, also the
     /// codes that exist. Printed ones open what they opened before.
     PUT "/v1/app" SetApp(
         /// An `https` origin, such as `https://app.example`, of 128 bytes at most. It has no path,

@@ -1,7 +1,5 @@
 //! Asks for data, sent to one peer or to all customers, and their answers.
 
-use std::time::Duration;
-
 pub use allod_protocol::step::command::AskDirection as AskWay;
 use allod_protocol::{
     model::{path::Selector, purpose::Purpose, time::Timestamp, value::Type},
@@ -13,9 +11,6 @@ use crate::{
     AgentAskJson, DoneJson, FieldJson, GrantedJson, Items, OrText, RecipientJson, TermsChoiceJson,
     Time, Word, to_texts, word::AskDirectionSchema,
 };
-
-/// Shards that begin the same ask within this time are in one round. Their clocks may differ.
-const BEGUN_WITHIN: Duration = Duration::from_secs(60);
 
 operations! {
     /// On a company's node: begins to ask each customer who has something new to answer. It goes on
@@ -265,8 +260,6 @@ json_structs! {
         /// Could not be asked, for example because the relationship is frozen or too many asks are
         /// open.
         unable: u64,
-        /// The shards that answer, and have had no part in this round.
-        left_out?: Vec<u8>,
     }
 }
 
@@ -318,43 +311,6 @@ impl RoundJson {
             unable: tally.unable,
             ..Self::default()
         }
-    }
-
-    /// The newest round of the company, from the last round of each shard.
-    #[must_use]
-    pub fn merge_shards(mut rounds: Vec<(u8, Self)>) -> Self {
-        rounds.sort_by_key(|(_, round)| round.began);
-        let (_, mut total) = rounds.pop().unwrap_or_default();
-        for (shard, round) in rounds {
-            if round.is_part_of(&total) {
-                total.add(round);
-            } else {
-                total.left_out.push(shard);
-            }
-        }
-        total
-    }
-
-    /// Whether this round of one shard belongs to the `newest` one of another.
-    fn is_part_of(&self, newest: &Self) -> bool {
-        let latest_start = self.began.map(|began| Time(began.0.after(BEGUN_WITHIN)));
-        self.selectors == newest.selectors
-            && self.purpose == newest.purpose
-            && latest_start >= newest.began
-    }
-
-    /// Adds another shard's part. A round runs while any part does, and is done only if all are.
-    fn add(&mut self, part: Self) {
-        let has_stopped_early = part.state == RoundState::Stopped && self.state == RoundState::Done;
-        if part.state == RoundState::Running || has_stopped_early {
-            self.state = part.state;
-        }
-
-        self.asked += part.asked;
-        self.lending += part.lending;
-        self.waiting += part.waiting;
-        self.declined += part.declined;
-        self.unable += part.unable;
     }
 
     /// The message id and the count of each group that is not asked and not empty.

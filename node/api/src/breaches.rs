@@ -12,7 +12,7 @@ use crate::{DeliveryJson, DoneJson, Items, OrText, Time, Word, to_texts};
 
 operations! {
     /// Tells everybody whose lent fields a breach touches, also those who have left. After an
-    /// interruption, or if a shard was missing, it can be repeated.
+    /// interruption, it can be repeated.
     POST "/v1/breaches" ReportBreach(
         selectors: Vec<String>,
         #[schema(max_length = 2048)]

@@ -3,8 +3,7 @@
 use crate::{DoctorJson, Items, PlannedAskJson, Time, Word};
 
 operations! {
-    /// Makes a counter code with the present addresses, or those of the emptiest shards. A company
-    /// may have 32.
+    /// Makes a counter code with the present addresses. A company may have 32.
     POST "/v1/codes" AddCode {
         /// What is asked of everybody who connects by it. A phone must be able to answer, so it
         /// has no computed answer, no column but those of `only_for`, and not the mode `reference`.
@@ -44,7 +43,6 @@ states! {
     pub enum CodeRisk {
         Unfiled = "unfiled",
         Down = "down",
-        OneShard = "one-shard",
         OneComputer = "one-computer",
     }
 }
@@ -81,11 +79,11 @@ json_structs! {
         front?: bool,
         /// Present if it is the code of the web shop's checkout, and so no sign for the counter.
         checkout?: bool,
-        /// The shards that give out one of its addresses.
+        /// Shard 0, if the store is in PostgreSQL and the code has one of its addresses.
         shards?: Vec<u8>,
         /// Why the code may fail. `unfiled` means that a relay did not take its card at the last
-        /// attempt. A code without a relay may be `down` (all these shards are down now),
-        /// `one-shard`, or `one-computer` (it lacks the address of its shard's standby).
+        /// attempt. A code without a relay may be `down` (its shard has no writer now), or
+        /// `one-computer` (it lacks the address of its shard's standby).
         risk?: Option<Word<CodeRisk>> as Option<String>,
         /// Its `terms` are the code of a standard set, or `own`.
         ask?: Option<PlannedAskJson>,

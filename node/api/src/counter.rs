@@ -5,10 +5,10 @@ use crate::{CustomerDeedJson, DoneJson, Items, ReadLentJson, Time};
 
 operations! {
     /// The customers who have connected or scanned again, and are not marked as served. It holds no
-    /// lent value, counts no use, and covers all shards.
+    /// lent value, and counts no use.
     GET "/v1/customers/queue" ShowQueue -> QueueJson;
 
-    /// Takes customers off the queue until they scan again. It covers all shards.
+    /// Takes customers off the queue until they scan again.
     POST "/v1/customers/queue/served" MarkServed(
         /// A scan that arrived after this time stays in the queue.
         until: Time,
@@ -19,7 +19,7 @@ operations! {
 
     /// The names of those of these customers who connected without one: that in the company's own
     /// record, or else the one that they lend now. A lent name counts as one use for each employee
-    /// and day. It covers all shards.
+    /// and day.
     POST "/v1/customers/names" ShowCustomerNames(
         /// Whole ids, 200 at most. One that is unknown, or has no such name, is left out.
         people: Vec<String>,
@@ -33,23 +33,6 @@ operations! {
         /// it lacks.
         grant: Option<String>,
     } -> AddressLabelJson;
-
-    /// Between shards: says that a customer of another shard has used an invitation of this one.
-    POST "/v1/pairings/{id}/claim" ClaimPairing[id](
-        /// The customer's whole id.
-        person: String,
-        /// The customer's name on that shard.
-        peer: String,
-        /// The six words of the customer's receipt.
-        words: Vec<String>,
-    ) -> DoneJson;
-
-    /// Between shards: gives a customer the labels of an invitation that they used. A customer who
-    /// has an account or a number keeps it.
-    POST "/v1/peers/{name}/adopt-labels" AdoptPeerLabels[name] {
-        account: Option<String>,
-        customer: Option<String>,
-    } -> DoneJson;
 }
 
 json_structs! {

@@ -1,4 +1,4 @@
-//! A company's table of customers, its downloads, and the shards that hold the customers.
+//! A company's table of customers, and its downloads.
 
 use allod_protocol::{
     back_office::feed::{Activity, ActivityKind},
@@ -16,26 +16,19 @@ operations! {
     GET "/v1/customer-numbers/check" CheckCustomerNumber(number: String) -> NumberCheckJson;
 
     /// Makes a CSV file of the customers that fit and have connected. It is recorded durably before
-    /// the answer, and each customer whose values it holds is told. If it leaves a shard out, its
-    /// default name says so.
+    /// the answer, and each customer whose values it holds is told.
     #[serde(transparent)]
     POST "/v1/downloads" DownloadCustomers(body: DownloadRequest) -> CustomerFileJson;
-
-    /// Records this shard's part of a file that another shard's node makes, and returns its rows.
-    #[serde(transparent)]
-    POST "/v1/downloads/{id}/rows" DownloadRows[id](body: DownloadRequest)
-        -> Items<ListedCustomerJson>;
 
     /// The downloads that are not yet deleted: first those that have to be, and then the newest.
     GET "/v1/downloads" ListDownloads -> Items<DownloadJson>;
 
-    /// Declares that a downloaded file and all its copies were deleted. It is then listed no more,
-    /// except by a shard that is missing now.
+    /// Declares that a downloaded file and all its copies were deleted. It is then listed no more.
     POST "/v1/downloads/{id}/gone" ForgetDownload[id] -> DoneJson;
 
     /// The customers: first those who have connected, by what they did last, and then the company's
-    /// other contacts, by name within each shard. With a purpose, only those who lend for it are
-    /// listed, with their values and five of each column. Each of these counts as a use.
+    /// other contacts, by name. With a purpose, only those who lend for it are listed, with their
+    /// values and five of each column. Each of these counts as a use.
     GET "/v1/customers" ListCustomers {
         purpose: Option<String>,
         limit: Option<usize>,
@@ -51,33 +44,12 @@ operations! {
         shown: bool,
     } -> CustomerTableJson;
 
-    /// The order of this shard's table, by which a node merges the tables of all shards. It counts
-    /// no use.
-    GET "/v1/customers/order" ShowCustomerOrder {
-        purpose: Option<String>,
-        search: Option<String>,
-        after: Option<usize>,
-        /// How many rows are wanted. None by default.
-        first: Option<usize>,
-        /// As in `GET /v1/customers`.
-        so_far: bool,
-        /// As in `GET /v1/customers`.
-        shown: bool,
-    } -> CustomerOrderJson;
-
     /// What customers did last, and what waits for the company. It holds no lent value, and counts
     /// no use.
     GET "/v1/customers/news" ShowCustomerNews {
         /// As in `GET /v1/customers`.
         so_far: bool,
     } -> CustomerNewsJson;
-
-    /// This node's shard, and all of the company's. Without PostgreSQL there is only shard 0.
-    GET "/v1/shards" ListShards -> ShardsJson;
-
-    /// The shard of a relationship, request, ask, grant, proposal or agreement, by its id or a
-    /// beginning of it. It is `unreachable` while a shard that may have it does not answer.
-    GET "/v1/shards/{id}" FindShard[id] -> WhereJson;
 }
 
 states! {
@@ -138,8 +110,6 @@ json_structs! {
         since: Option<Time>,
         /// The company's own contact record about them.
         contact?: Option<OwnContactJson>,
-        /// Their shard, if the company has several.
-        shard?: Option<u8>,
         /// Whether a restore, on either side, keeps what they lend away for now.
         paused?: bool,
         /// What may be read now. With a purpose, only what is lent for it.
@@ -254,21 +224,6 @@ impl Listing for CustomerTableJson {
 }
 
 json_structs! {
-    /// The order of one shard's table.
-    pub struct CustomerOrderJson {
-        /// How many of its customers fit.
-        found: usize,
-        /// How many of them have never connected.
-        unconnected: usize,
-        /// Not all customers are read yet, so some may be missing from the order and the counts.
-        partial?: bool,
-        /// All purposes that any of its customers lends for.
-        purposes: Vec<String>,
-        /// When the customer of each wanted row did something last, in milliseconds since 1970, or
-        /// else 0.
-        changed: Vec<u64>,
-    }
-
     /// What a customer did, without any value.
     pub struct DeedJson from activity: &Activity {
         /// `joined`, `returned`, `lent`, `changed`, `removed`, `took_back` or `left`.
@@ -321,8 +276,6 @@ json_structs! {
         request: String,
         who: CustomerNameJson,
         due: Time,
-        /// Its shard, if that is another than this node's.
-        shard?: Option<u8>,
     }
 
     /// Confirmations that wait for the company's systems.
@@ -373,18 +326,5 @@ json_structs! {
         delete_for: Vec<CustomerNameJson>,
         /// Whether there are more of them.
         more: bool,
-    }
-
-    /// A company's shards.
-    pub struct ShardsJson {
-        /// That of the node which answers.
-        shard: u8,
-        shards: Vec<u8>,
-    }
-
-    /// Where an id belongs.
-    pub struct WhereJson {
-        /// It is `null` if no shard has the id.
-        shard: Option<u8>,
     }
 }

@@ -11,13 +11,11 @@ use utoipa::ToSchema;
 use crate::{
     AgeCheckJson, AskedJson, ConfirmRequest, GivenJson, InvitedJson, Items, MessageJson,
     MessagesJson, OpenRightJson, OrText, OwnOfferJson, PairingJson, PairingState, QuoteInput, Raw,
-    ReceivedQuoteRequestsJson, RightPartRequest, Routing::*, SellingSubject::*, Time,
-    WaitingForJson, Word, to_texts,
+    ReceivedQuoteRequestsJson, RightPartRequest, Time, WaitingForJson, Word, to_texts,
 };
 
 operations! {
-    /// Opens an invitation for one customer. It works once, and 10,000 may be open on each shard.
-    /// The emptiest shard makes it.
+    /// Opens an invitation for one customer. It works once, and 10,000 may be open.
     POST "/v1/invitations" GatewayInvite(
         /// The company's own number for the customer, which is never sent: 128 bytes at most.
         customer: String,
@@ -32,7 +30,7 @@ operations! {
         expires_s: Option<u64>,
         /// Whether the answer has the QR code.
         svg: bool,
-    } -> CustomerInvitedJson, routing = Emptiest, is_stable = true;
+    } -> CustomerInvitedJson, is_stable = true;
 
     /// How far a pairing is. With `seen` it waits until the pairing has gone past that stage, or
     /// for 25 seconds.
@@ -40,27 +38,26 @@ operations! {
         /// The `stage` of the last answer
         #[schema(value_type = Option<crate::word::PairingStageSchema>)]
         seen: Option<PairingState>,
-    } -> PairingJson, routing = Pairing, is_stable = true;
+    } -> PairingJson, is_stable = true;
 
     /// Says whether the words are the same on both screens. Before there are words, `false` cancels
     /// the invitation.
     #[serde(transparent)]
     POST "/v1/pairings/{id}/confirm" GatewayConfirm[id](body: ConfirmRequest)
-        -> PairingJson, routing = Pairing, is_stable = true;
+        -> PairingJson, is_stable = true;
 
     /// Asks a customer to lend.
     #[serde(transparent)]
     POST "/v1/people/{person}/asks" GatewayAsk[person](body: PlannedAskJson)
-        -> AskedJson, routing = Customer, is_stable = true;
+        -> AskedJson, is_stable = true;
 
-    /// The customers in the order of their ids, also those who left. A search for a number that
-    /// finds nobody while a shard is down gets 503.
+    /// The customers in the order of their ids, also those who left.
     GET "/v1/people" GatewayListPeople {
         /// Only those who have this number
         customer: Option<String>,
         limit: Option<usize>,
         after: Option<String>,
-    } -> MergedItems<ListedPersonJson>, routing = People, is_stable = true;
+    } -> GatewayItems<ListedPersonJson>, is_stable = true;
 
     /// Who changed after the cursor, never what. Without a cursor it lists everybody. Read on until
     /// `items` is empty.
@@ -72,16 +69,15 @@ operations! {
         /// Seconds to wait if nobody changed
         #[schema(maximum = 60)]
         wait: Option<u64>,
-    } -> FeedJson, routing = Feed, is_stable = true;
+    } -> FeedJson, is_stable = true;
 
     /// Confirms that the key's system has made its copies equal, for everybody up to the cursor.
     /// Those who took something back are told that it was dropped once all systems have said so.
-    POST "/v1/feed/done" GatewayDone(cursor: String) -> FeedConfirmedJson, routing = FeedDone,
-        is_stable = true;
+    POST "/v1/feed/done" GatewayDone(cursor: String) -> FeedConfirmedJson, is_stable = true;
 
     /// Counts in the format of OpenMetrics. They name no person, field or system.
     GET "/metrics" GatewayMetrics
-        -> Raw, media_type = "application/openmetrics-text", routing = Node, is_stable = true;
+        -> Raw, media_type = "application/openmetrics-text", is_stable = true;
 
     /// All that a person lends for the key's purposes. Each field counts as used, unless the key
     /// belongs to a system. The person then reads that the company keeps it in its own database.
@@ -91,14 +87,14 @@ operations! {
         /// Only the loan with this id. Other loans for its purpose add the name, phone and email
         /// that it lacks.
         grant: Option<String>,
-    } -> PersonJson, routing = Customer, is_stable = true;
+    } -> PersonJson, is_stable = true;
 
     /// Gives a person the company's own customer number. They never see it.
     PUT "/v1/people/{person}" GatewaySetCustomer[person] {
         /// The company's own number for this person, of 128 bytes at most. Without it, the person
         /// has no number any more.
         customer: Option<String>,
-    } -> ChangedPersonJson, routing = Customer, is_stable = true;
+    } -> ChangedPersonJson, is_stable = true;
 
     /// Tells a person that a copy of these fields was used once. All must be lent for this purpose,
     /// which must be one of the key's.
@@ -113,7 +109,7 @@ operations! {
         /// The id of the loan under which they were used. It is needed to count a use of any
         /// address but the latest.
         grant: Option<String>,
-    } -> GivenJson, routing = Customer, is_stable = true;
+    } -> GivenJson, is_stable = true;
 
     /// What a person's running loans for the key's purposes allow a recipient to get. The person is
     /// told that it was handed over, and that is durable before the answer. If there is nothing,
@@ -127,7 +123,7 @@ operations! {
         /// The id of the loan to read. It is needed if the loans lend the recipient different
         /// addresses.
         grant: Option<String>,
-    } -> PassedJson, routing = Customer, is_stable = true;
+    } -> PassedJson, is_stable = true;
 
     /// Writes a record about a person, and gives it for good. Repeating it changes nothing, and
     /// tells nobody. With `everybody` as the person it writes a record such as a price list. That
@@ -137,38 +133,38 @@ operations! {
         /// that is left out or `null` stays as it is.
         #[schema(value_type = Object)]
         fields: Map<String, Value>,
-    ) -> GivenJson, routing = Customer, is_stable = true;
+    ) -> GivenJson, is_stable = true;
 
     /// Sends an invoice, a correction or a credit note, which the customer finds among their bills.
     /// Repeating it changes nothing, and another invoice with the same number gets 409.
     #[serde(transparent)]
     POST "/v1/people/{person}/invoices" GatewaySendInvoice[person](
         body: crate::invoice::Invoice,
-    ) -> GivenJson, routing = Customer, is_stable = true;
+    ) -> GivenJson, is_stable = true;
 
     /// The messages between the company and a person, newest first. The feed lists a person who has
     /// written.
     GET "/v1/people/{person}/messages" GatewayListMessages[person] {
         limit: Option<usize>,
         after: Option<String>,
-    } -> MessagesJson, routing = Customer, is_stable = true;
+    } -> MessagesJson, is_stable = true;
 
     /// Sends plain text to one person. Advertising needs their separate yes.
     POST "/v1/people/{person}/messages" GatewaySendMessage[person](
         #[schema(max_length = 2048)]
         text: String,
-    ) -> MessageJson, routing = Customer, is_stable = true;
+    ) -> MessageJson, is_stable = true;
 
     /// The open requests by due date, each with the systems whose part it waits for. One whose
     /// asker is in doubt is left out.
     GET "/v1/rights" GatewayListRights { limit: Option<usize>, after: Option<String> }
-        -> MergedItems<OpenRightJson>, routing = Rights, is_stable = true;
+        -> GatewayItems<OpenRightJson>, is_stable = true;
 
     /// Gives the part of the answer that the key's system owes. It replaces the earlier one.
     #[serde(transparent)]
     PUT "/v1/people/{person}/rights/{request}" GatewayPutPart[person, request](
         body: RightPartRequest,
-    ) -> WaitingForJson, routing = Customer, is_stable = true;
+    ) -> WaitingForJson, is_stable = true;
 
     /// The open quote requests of customers and markets, in the order in which they came. Markets
     /// are read in the background.
@@ -183,30 +179,28 @@ operations! {
         /// Seconds to wait if no quote request fits
         #[schema(maximum = 60)]
         wait: Option<u64>,
-    } -> ReceivedQuoteRequestsJson, routing = Selling(QuoteRequests), is_stable = true;
+    } -> ReceivedQuoteRequestsJson, is_stable = true;
 
     /// Answers a quote request with a quote, of which a company may make three.
     #[serde(transparent)]
     POST "/v1/received-quote-requests/{id}/offers" GatewayMakeQuote[id](body: QuoteInput)
-        -> OwnOfferJson, routing = Selling(QuoteRequest), is_stable = true;
+        -> OwnOfferJson, is_stable = true;
 
     /// The company's standing offers and quotes, newest first.
     GET "/v1/offers" GatewayListOffers { limit: Option<usize>, after: Option<String> }
-        -> Items<OwnOfferJson>, routing = Selling(Offers), is_stable = true;
+        -> Items<OwnOfferJson>, is_stable = true;
 
     /// Publishes a standing offer, which replaces the one with the same name. The body is the
     /// offer's file.
     #[serde(transparent)]
     POST "/v1/offers" GatewayPublishOffer(#[schema(value_type = Object)] body: Value)
-        -> OwnOfferJson, routing = Selling(NewOffer), is_stable = true;
+        -> OwnOfferJson, is_stable = true;
 
     /// One offer or quote.
-    GET "/v1/offers/{id}" GatewayShowOffer[id] -> OwnOfferJson, routing = Selling(Offer),
-        is_stable = true;
+    GET "/v1/offers/{id}" GatewayShowOffer[id] -> OwnOfferJson, is_stable = true;
 
     /// Withdraws an offer or a quote. Repeating it changes nothing.
-    DELETE "/v1/offers/{id}" GatewayWithdrawOffer[id] -> OwnOfferJson, routing = Selling(Offer),
-        is_stable = true;
+    DELETE "/v1/offers/{id}" GatewayWithdrawOffer[id] -> OwnOfferJson, is_stable = true;
 }
 
 json_structs! {
@@ -246,14 +240,13 @@ impl PersonState {
 /// A page of a listing of the whole company.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[schema(as = Page)]
-pub struct MergedItems<T> {
+pub struct GatewayItems<T> {
     #[schema(inline)]
     pub items: Vec<T>,
     /// Give it as `after` to read on; absent on the last page.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub next: Option<String>,
-    /// Present if shards did not answer. This page lacks what is theirs, and later pages don't make
-    /// up for it.
+    /// Never present, since each node answers only for its own customers.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(value_type = Vec<u32>, required = false)]
     pub missing: Vec<u8>,
@@ -284,12 +277,9 @@ json_structs! {
         /// Give it as `after` to read on, and to `done` once these people's copies are equal.
         cursor: String,
         /// Present if `after` was from before a restore, so that this page is the feed's beginning.
-        /// Drop the copies of everybody who is not listed again before a page is empty. With shards
-        /// all begin again, and the call gets 503 in the place of that empty page while one of them
-        /// is down that has not listed its people.
+        /// Drop the copies of everybody who is not listed again before a page is empty.
         restarted?: bool,
-        /// Present if shards did not answer. The cursor keeps their places, so their news come when
-        /// they are back.
+        /// Never present, since each node answers only for its own customers.
         missing?: Vec<u8> as Vec<u32>,
     }
 
@@ -297,8 +287,7 @@ json_structs! {
     #[schema(as = Confirmed)]
     pub struct FeedConfirmedJson {
         system: String,
-        /// Present if shards did not answer. Their customers go on waiting until a later call
-        /// confirms this cursor or a newer one, so call `done` after an empty page too.
+        /// Never present, since each node answers only for its own customers.
         missing?: Vec<u8> as Vec<u32>,
     }
 

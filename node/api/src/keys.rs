@@ -8,7 +8,7 @@ use allod_protocol::{
 use crate::{DoneJson, Items, OrText, Time, to_texts};
 
 operations! {
-    /// The keys of the gateway, without their secrets, each with its last use on any shard.
+    /// The keys of the gateway, without their secrets, each with its last use.
     GET "/v1/keys" ListKeys -> Items<KeyJson>;
 
     /// Makes a key of the gateway.
@@ -28,7 +28,7 @@ operations! {
     /// Ends a key, which is named by its name or the beginning of its id.
     POST "/v1/keys/{id}/remove" RemoveKey[id] -> KeyJson;
 
-    /// The systems that purges wait for, on any shard.
+    /// The systems that purges wait for.
     GET "/v1/systems" ListSystems -> Items<SystemJson>;
 
     /// Registers a system. From then on no purge is confirmed before it has followed the feed.

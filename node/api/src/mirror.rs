@@ -3,8 +3,7 @@
 use crate::Word;
 
 operations! {
-    /// How the mirror is doing on all shards. It looks at the database first, for up to five
-    /// seconds.
+    /// How the mirror is doing. It looks at the database first, for up to five seconds.
     GET "/v1/mirror" ShowMirror -> MirrorJson;
 
     /// Creates the schema `allod` in a database and fills it from now on. A former database is
@@ -17,7 +16,7 @@ operations! {
         copies_are_gone: bool,
     } -> MirrorJson;
 
-    /// Removes the mirror, and has each shard empty the database of its rows. The schema stays.
+    /// Removes the mirror, and empties the database of its rows. The schema stays.
     POST "/v1/mirror/remove" RemoveMirror {
         /// Declares that the copies in the database are gone, if it can't be emptied.
         copies_are_gone: bool,
@@ -60,87 +59,11 @@ json_structs! {
     }
 }
 
-impl MirrorJson {
-    /// Adds another shard's part. The worse state counts.
-    #[must_use]
-    pub fn merge(self, other: Self) -> Self {
-        let due = self.due.saturating_add(other.due);
-        let locked = self.locked.saturating_add(other.locked);
-        let lag_s = self.lag_s.max(other.lag_s);
-        let database = self.database.clone();
-
-        let worse = if other.severity() > self.severity() {
-            other
-        } else {
-            self
-        };
-        Self {
-            due,
-            locked,
-            lag_s,
-            database,
-            ..worse
-        }
-    }
-
-    /// How bad its state is. A newer shard's unknown state must not pass for a good one, and must
-    /// not hide the fault of a shard that is down.
-    fn severity(&self) -> u8 {
-        match self.state.known() {
-            Some(MirrorState::Current) => 0,
-            Some(MirrorState::Behind) => 1,
-            Some(MirrorState::Filling) => 2,
-            Some(MirrorState::NeedsUrl) => 3,
-            None => 4,
-            Some(MirrorState::Down) => 5,
-        }
-    }
-}
-
 json_structs! {
     /// A mirror that was removed.
     pub struct MirrorRemovedJson {
         removed: bool,
         /// The database could not be emptied, and its copies were declared gone.
         left_copies: bool,
-        /// The other shards that may still have rows there. Each confirms no further purge until it
-        /// has removed them.
-        waiting?: Vec<u8>,
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn an_unknown_state_of_a_shard_is_worse_than_all_but_down() {
-        for (known, expected) in [
-            ("current", "migrating"),
-            ("needs_url", "migrating"),
-            ("down", "down"),
-        ] {
-            assert_eq!(
-                part(known).merge(part("migrating")).state.as_str(),
-                expected
-            );
-            assert_eq!(
-                part("migrating").merge(part(known)).state.as_str(),
-                expected
-            );
-        }
-    }
-
-    fn part(state: &str) -> MirrorJson {
-        MirrorJson {
-            state: Word::parse(state),
-            due: 0,
-            locked: 0,
-            lag_s: 0,
-            database: String::new(),
-            fault: None,
-            sqlstate: None,
-            left_copies: None,
-        }
     }
 }

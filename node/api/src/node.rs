@@ -12,11 +12,11 @@ operations! {
     /// The OpenAPI document of the stable operations.
     GET "/v1/openapi-stable.json" ShowStableOpenApi -> Value, is_stable = true;
 
-    /// The limits that others have made this node, or another shard, reach since it started.
+    /// The limits that others have made this node reach since it started.
     GET "/v1/limits" ListLimits -> Items<LimitJson>;
 
-    /// On a company's node: the checks that Today, `doctor` and the metrics share, with those that
-    /// fail on another shard. It calls no relay.
+    /// On a company's node: the checks that Today, `doctor` and the metrics share. It calls no
+    /// relay.
     GET "/v1/checks" ListChecks -> Items<CheckJson>;
 
     /// Is it up, where, with whom, how much is in it.

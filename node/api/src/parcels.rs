@@ -2,7 +2,7 @@
 
 use serde_json::{Map, Value};
 
-use crate::{LentAddressJson, Routing, Time};
+use crate::{LentAddressJson, Time};
 
 operations! {
     /// Reads the name and address for the order that holds this parcel code, and tells the
@@ -17,7 +17,7 @@ operations! {
         /// The recipient that the values are handed to, such as a carrier, or `invoice` for the
         /// shop's own invoice. The loan must name it.
         to: Option<String>,
-    } -> ParcelLabelJson, routing = Routing::Parcel, is_stable = true;
+    } -> ParcelLabelJson, is_stable = true;
 
     /// Works like `POST /v1/parcels/{code}` for staff, who may have mistyped a number. For a code that
     /// has served another order, it gets 409 `parcel-other-order` and asks nobody.
@@ -26,21 +26,14 @@ operations! {
         /// The number that was mistyped at an earlier read. `order` takes its place, and the customer
         /// is told.
         corrects: Option<String>,
-    } -> ParcelLabelJson, routing = Routing::Parcel;
+    } -> ParcelLabelJson;
 
     /// Gives back the loan that has this parcel code, once its order is delivered. Repeating it
     /// changes nothing. A key needs `read:delivery`.
-    DELETE "/v1/parcels/{code}" GiveBackParcel[code] -> ParcelGivenBackJson,
-        routing = Routing::Parcel, is_stable = true;
+    DELETE "/v1/parcels/{code}" GiveBackParcel[code] -> ParcelGivenBackJson, is_stable = true;
 
-    /// Whether this shard has the loan of any order, running or not.
+    /// Whether this node has the loan of any order, running or not.
     GET "/v1/parcels" ShowParcels -> ParcelsJson;
-
-    /// Between shards: how many of this shard's loans have a parcel code. It reads no value.
-    GET "/v1/parcels/{code}/loans" CountParcelLoans[code] {
-        /// Read the relays before saying that none has.
-        wait: bool,
-    } -> ParcelLoansJson;
 }
 
 impl ParcelLabelJson {
@@ -82,13 +75,5 @@ json_structs! {
     /// Whether there are loans of orders.
     pub struct ParcelsJson {
         any: bool,
-    }
-
-    /// The loans that have one parcel code.
-    pub struct ParcelLoansJson {
-        /// Counted up to two.
-        loans: usize,
-        /// A relay may still hold such a loan.
-        is_unread: bool,
     }
 }

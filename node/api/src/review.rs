@@ -11,7 +11,7 @@ use allod_protocol::{
 use crate::{LoginJson, Time, Word, to_texts};
 
 operations! {
-    /// What waits for the review, on any shard.
+    /// What waits for the review.
     GET "/v1/review" ShowReview -> ReviewJson;
 
     /// Turns a key, a login or a code on again, by the beginning of its id. With `systems`, says
@@ -40,7 +40,7 @@ json_structs! {
         relays_with_old_codes?: Vec<String> = to_texts(&waiting.relays_with_old_codes),
         /// Present while invoices, and all else that customers are given or lent, are on hold.
         gifts?: bool = waiting.gifts,
-        /// How many customers are back, on the shards that were restored in the last 30 days.
+        /// How many customers are back, if the restore was in the last 30 days.
         customers?: Option<CustomersBackJson> = None,
     }
 }
@@ -51,39 +51,6 @@ impl ReviewJson {
     pub const fn is_empty(&self) -> bool {
         let are_all_on = self.keys.is_empty() && self.logins.is_empty() && self.codes.is_empty();
         are_all_on && self.systems.is_none() && !self.gifts
-    }
-
-    /// Adds what waits on other shards.
-    #[must_use]
-    pub fn merge_shards(mut self, shards: Vec<(u8, Self)>) -> Self {
-        for (_, shard) in shards {
-            self.merge(shard);
-        }
-        self
-    }
-
-    fn merge(&mut self, mut other: Self) {
-        other.keys.retain(|key| !self.keys.contains(key));
-        other.codes.retain(|code| !self.codes.contains(code));
-        other.logins.retain(|login| !self.logins.contains(login));
-        other
-            .missing_secrets
-            .retain(|secret| !self.missing_secrets.contains(secret));
-        self.missing_secrets.extend(other.missing_secrets);
-        self.keys.extend(other.keys);
-        self.codes.extend(other.codes);
-        self.logins.extend(other.logins);
-
-        self.systems = self.systems.take().or(other.systems);
-        self.gifts |= other.gifts;
-        self.customers = match (self.customers.take(), other.customers) {
-            (Some(own), Some(more)) => Some(CustomersBackJson {
-                restored: own.restored.max(more.restored),
-                back: own.back.saturating_add(more.back),
-                away: own.away.saturating_add(more.away),
-            }),
-            (own, more) => own.or(more),
-        };
     }
 }
 

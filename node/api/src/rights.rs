@@ -75,7 +75,7 @@ operations! {
         paths: Vec<String>,
     } -> Items<FieldJson>;
 
-    /// Requests both ways, oldest first, of all shards.
+    /// Requests both ways, oldest first.
     GET "/v1/rights" ListRights {
         /// `in` or `out`
         #[schema(value_type = Option<AskDirectionSchema>)]
@@ -146,9 +146,6 @@ json_structs! {
         shown_number?: Option<String>,
         /// The `c-` id of who asks, in a request to us.
         person?: Option<String>,
-        /// In a listing: its shard, if that is another than this node's. Customers choose the ids
-        /// of their requests, so two shards can have the same.
-        shard?: Option<u8>,
         /// `in` or `out`.
         direction: Word<RequestDirection> as String,
         right: RightWord,
@@ -236,7 +233,6 @@ impl From<RequestView> for RequestJson {
         Self {
             outcome: RightOutcomeJson::new(&request, transfer, copies_remain),
             person: (!request.is_ours).then(|| request.key().0.to_full_string()),
-            shard: None,
             request: request.shown_id.to_full_string(),
             next: request.end.is_none().then(|| NextStepJson {
                 what: what.into(),

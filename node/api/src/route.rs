@@ -1,4 +1,4 @@
-//! The method, path and headers of an operation, and the shards that answer it.
+//! The method, path and headers of an operation.
 
 /// How an operation is reached over HTTP.
 #[derive(Clone, Copy)]
@@ -18,55 +18,10 @@ pub struct Route {
     pub answer: &'static str,
     /// The answer's headers, each with its JSON type and what it means.
     pub answer_headers: &'static [(&'static str, &'static str, &'static str)],
-    pub routing: Routing,
     /// Whether later versions keep the operation, and only add to it. Any other may change or go.
     pub is_stable: bool,
     /// Whether a phone leaves out the operation's handler, since none of its screens sends it.
     pub is_for_computers: bool,
-}
-
-/// Which of a company's shards answer an operation. From `Customer` to `FeedDone`, the cases are
-/// for the gateway alone.
-#[derive(Clone, Copy)]
-pub enum Routing {
-    /// This node's shard, whose handler may ask the others. A gateway without a lease passes the
-    /// call to any writer.
-    Own,
-    /// This node itself, with or without a lease.
-    Node,
-    /// The shard of the customer whose id stands first in the path.
-    Customer,
-    /// The shard of the pairing whose id stands first in the path.
-    Pairing,
-    /// The running shard that has the fewest customers.
-    Emptiest,
-    /// All shards, with their customers in the order of their ids.
-    People,
-    /// All shards, with their rights requests in the order of their due dates.
-    Rights,
-    /// All shards, each from its own position in the feed's cursor.
-    Feed,
-    /// Each shard that the feed's cursor names, for its own position.
-    FeedDone,
-    /// The one shard that has a loan with the parcel code in the path.
-    Parcel,
-    /// The shards that have a part in this.
-    Selling(SellingSubject),
-}
-
-/// What an operation about selling concerns.
-#[derive(Clone, Copy)]
-pub enum SellingSubject {
-    QuoteRequests,
-    /// One quote request, which one shard has.
-    QuoteRequest,
-    Offers,
-    /// A standing offer that this node's shard publishes for all.
-    NewOffer,
-    /// A quote, which one shard has, or a standing offer, which all have.
-    Offer,
-    /// How selling stands.
-    Overview,
 }
 
 impl Route {
@@ -84,7 +39,6 @@ impl Route {
             media_type: "application/json",
             answer: "Done",
             answer_headers: &[],
-            routing: Routing::Own,
             is_stable: false,
             is_for_computers: false,
         }

@@ -5,9 +5,7 @@ use std::collections::BTreeMap;
 use allod_protocol::exchanges::offers::Ending;
 use serde_json::Value;
 
-use crate::{
-    ClauseJson, CustomerNameJson, Items, Listing, Routing::Selling, SellingSubject::*, Time, Word,
-};
+use crate::{ClauseJson, CustomerNameJson, Items, Listing, Time, Word};
 
 operations! {
     /// The open quote requests of customers and markets, oldest first. The first page asks the
@@ -24,38 +22,38 @@ operations! {
         newest: bool,
         /// Asks no relay, and lists what was read before
         offline: bool,
-    } -> ReceivedQuoteRequestsJson, routing = Selling(QuoteRequests);
+    } -> ReceivedQuoteRequestsJson;
 
     /// One open quote request.
     GET "/v1/received-quote-requests/{id}" ShowReceivedQuoteRequest[id]
-        -> ReceivedQuoteRequestJson, routing = Selling(QuoteRequest);
+        -> ReceivedQuoteRequestJson;
 
     /// Answers a quote request with a quote, of which a company may make three. It waits for relays
     /// for at most five seconds.
     #[serde(transparent)]
     POST "/v1/received-quote-requests/{id}/offers" MakeQuote[id](body: QuoteInput)
-        -> OwnOfferJson, routing = Selling(QuoteRequest);
+        -> OwnOfferJson;
 
     /// Our standing offers and quotes, newest first. One that has ended stays for a week, or a year
     /// if it was chosen.
     GET "/v1/offers" ListOwnOffers { limit: Option<usize>, after: Option<String> }
-        -> Items<OwnOfferJson>, routing = Selling(Offers);
+        -> Items<OwnOfferJson>;
 
     /// Publishes a standing offer, which replaces the one with the same name. The body is the
     /// offer's file.
     #[serde(transparent)]
     POST "/v1/offers" PublishOffer(#[schema(value_type = Object)] body: Value)
-        -> OwnOfferJson, routing = Selling(NewOffer);
+        -> OwnOfferJson;
 
     /// One offer or quote.
-    GET "/v1/offers/{id}" ShowOwnOffer[id] -> OwnOfferJson, routing = Selling(Offer);
+    GET "/v1/offers/{id}" ShowOwnOffer[id] -> OwnOfferJson;
 
     /// Withdraws an offer or a quote. Those who chose it stay customers.
-    POST "/v1/offers/{id}/withdraw" WithdrawOffer[id] -> OwnOfferJson, routing = Selling(Offer);
+    POST "/v1/offers/{id}/withdraw" WithdrawOffer[id] -> OwnOfferJson;
 
     /// The standing offers, whom they can reach, and how many quote requests are open. No relay is
     /// asked.
-    GET "/v1/selling" ShowSelling -> SellingJson, routing = Selling(Overview);
+    GET "/v1/selling" ShowSelling -> SellingJson;
 }
 
 states! {

@@ -25,7 +25,7 @@ operations! {
         role: Word<Role>,
     ) -> AddedLoginJson;
 
-    /// Ends a login at once, on all shards.
+    /// Ends a login at once.
     POST "/v1/staff/{name}/remove" RemoveLogin[name] -> LoginJson;
 
     /// Checks a login by its password, or else by the secret of the company's proxy. It begins no
@@ -55,7 +55,7 @@ operations! {
     /// Closes this node's page to employees.
     POST "/v1/staff-page/close" CloseStaffPage -> StaffPageJson;
 
-    /// Who read, downloaded or answered what in the last year, on all shards and newest first.
+    /// Who read, downloaded or answered what in the last year, newest first.
     GET "/v1/audit" ListAudit {
         /// A customer's name, number or id.
         customer: Option<String>,

@@ -62,7 +62,7 @@ operations! {
         until: Option<OrText<Timestamp>>,
     } -> ProposalJson;
 
-    /// Proposals, oldest first, of all shards.
+    /// Proposals, oldest first.
     GET "/v1/proposals" ListProposals {
         who: Option<String>,
         state: Option<OpenProposalState>,

@@ -10,7 +10,7 @@ operations! {
         /// Only those that await our answer
         awaiting: bool,
         /// Only those in which a message of ours has been uncollected for a day. The newest
-        /// thousand threads of each shard are searched.
+        /// thousand threads are searched.
         unnoticed: bool,
         limit: Option<usize>,
         after: Option<String>,

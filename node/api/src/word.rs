@@ -12,8 +12,8 @@ use utoipa::{
 
 /// A variant of the enum `T`, which JSON writes as a string.
 ///
-/// The command line or a shard may be older than the node that answers, so it can meet a string
-/// that it does not know. A field of this type needs `#[schema(value_type = String)]`.
+/// The command line may be older than the node that answers, so it can meet a string that it does
+/// not know. A field of this type needs `#[schema(value_type = String)]`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Word<T> {
     Known(T),

@@ -4,13 +4,10 @@
 use allod_api::{CloseBreach, ListBreaches, ReportBreach, ReportedBreachJson, deliveries_json};
 use allod_protocol::exchanges::breach::{self, NotifyBreach};
 
-use crate::{
-    server::{
-        Api, Reply, Routes,
-        input::{parse_asked_selectors, parse_selectors},
-        parse_optional_timestamp,
-    },
-    shards::OtherShards,
+use crate::server::{
+    Api, Reply, Routes,
+    input::{parse_asked_selectors, parse_selectors},
+    parse_optional_timestamp,
 };
 
 pub fn routes() -> Routes {
@@ -24,37 +21,10 @@ pub fn routes() -> Routes {
     )
 }
 
-/// Handles `POST /v1/breaches`. All shards notify their own customers at the same time, and their
-/// results are joined.
-async fn report_breach(
-    api: Api,
-    others: OtherShards,
-    request: ReportBreach,
-) -> Reply<ReportedBreachJson> {
-    let (own, other_shards) = futures::future::join(
-        notify_affected(&api, request),
-        others.forward_request::<ReportedBreachJson>(),
-    )
-    .await;
-    let mut total = own?;
-    for (
-        _,
-        ReportedBreachJson {
-            deliveries,
-            undelivered,
-        },
-    ) in other_shards
-    {
-        total.deliveries.extend(deliveries);
-        total.undelivered.extend(undelivered);
-    }
-    Ok(total)
-}
-
-/// Notifies the customers of this shard whom the breach affects, a page at a time. In the result,
+/// Notifies the customers whom the breach affects, a page at a time. In the result,
 /// `deliveries` has the delivery status of each notice, and `undelivered` names the affected
 /// customers for whom none was written.
-async fn notify_affected(api: &Api, request: ReportBreach) -> Reply<ReportedBreachJson> {
+async fn report_breach(api: Api, request: ReportBreach) -> Reply<ReportedBreachJson> {
     let since = parse_optional_timestamp(&request.since)?;
     // `contact/me/address` stands for the lines of the address, and for a field that has this path.
     let mut selectors = parse_selectors(&request.selectors)?;

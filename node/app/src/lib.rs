@@ -43,7 +43,6 @@ pub mod rights;
 mod rules;
 #[cfg(not(target_arch = "wasm32"))]
 mod search;
-pub mod shards;
 mod similar_values;
 pub mod terms;
 pub mod threads;

@@ -191,7 +191,7 @@ async fn propose_relay(api: &Api) -> Reply<Option<String>> {
 
 async fn begin_relocation(api: Api, request: BeginRelocation) -> Reply<RelocationJson> {
     require_owner(&api)?;
-    if api.host.shard.is_some() {
+    if api.shard().is_some() {
         return Err(NodeRefusal::RelocationOfShard {}.into());
     }
 

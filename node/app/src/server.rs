@@ -61,11 +61,6 @@ pub use self::{
     routes::{IntoAnswer, Reply, Routes, forward},
 };
 
-/// Marks a request from another node of the company. It is answered for this shard alone, and never
-/// passed on.
-#[derive(Clone, Copy)]
-pub struct FromShard;
-
 /// Marks a request that carried the right passphrase.
 #[derive(Clone, Copy)]
 pub struct PassphraseVerified;
@@ -238,6 +233,11 @@ impl Api {
     #[inline]
     pub fn is_company(&self) -> bool {
         !IS_PHONE_BUILD && self.host.kind == ConfiguredKind::Company
+    }
+
+    /// The number of this node's shard, if the store is in PostgreSQL.
+    pub fn shard(&self) -> Option<u8> {
+        self.host.shard
     }
 
     pub fn platform(&self) -> Platform {

@@ -14,10 +14,7 @@ use allod_protocol::{
     step::command::Page,
 };
 
-use crate::{
-    server::{Api, Reply, Routes, bad_parameter, internal_failure, parse_page},
-    shards::{MergeableItem, OtherShards},
-};
+use crate::server::{Api, Reply, Routes, bad_parameter, internal_failure, parse_page};
 
 pub fn routes() -> Routes {
     routes!(
@@ -40,28 +37,14 @@ pub fn routes() -> Routes {
 }
 
 /// Handles `GET /v1/messages`.
-async fn list_threads(
-    api: Api,
-    others: OtherShards,
-    request: ListThreads,
-) -> Reply<Items<ThreadJson>> {
+async fn list_threads(api: Api, request: ListThreads) -> Reply<Items<ThreadJson>> {
     let page = parse_page(request.limit, request.after)?;
-    let own = api
-        .answer(ListThreadsTask {
-            only_awaiting: request.awaiting,
-            only_unnoticed: request.unnoticed,
-            page: others.own_page(&page),
-        })
-        .await?;
-
-    let order = |thread: &ThreadJson| (!thread.awaits_answer, std::cmp::Reverse(thread.at));
-    Ok(others.merge_pages(&page, own, order).await)
-}
-
-impl MergeableItem for ThreadJson {
-    fn id(&self) -> &str {
-        &self.id
-    }
+    api.answer(ListThreadsTask {
+        only_awaiting: request.awaiting,
+        only_unnoticed: request.unnoticed,
+        page,
+    })
+    .await
 }
 
 /// Handles `GET /v1/peers/{name}/messages`.

@@ -47,19 +47,13 @@ pub async fn breach(session: &Session, args: BreachArgs) -> CliResult {
         let affected = response::parse::<ReportedBreachJson>(&preview)?
             .undelivered
             .len();
-        session.warn_of_missing_shards();
         consent
             .confirm(msg!("watching-ask", count = affected, text = &args.text))
             .await?;
     }
 
     let answer = send_report(session, new_request().dry_run(args.dry_run)).await?;
-    print_json_or_else(&answer, print_affected_customers)?;
-    if args.dry_run {
-        Ok(())
-    } else {
-        session.require_all_shards("watching-shards-missing")
-    }
+    print_json_or_else(&answer, print_affected_customers)
 }
 
 async fn send_report(session: &Session, request: ReportBreach) -> CliResult<serde_json::Value> {

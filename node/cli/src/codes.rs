@@ -138,7 +138,6 @@ fn risk_sentence_id(risk: &Word<CodeRisk>) -> String {
     let id = match risk {
         Word::Known(CodeRisk::Unfiled) => "code-risk-unfiled",
         Word::Known(CodeRisk::Down) => "code-risk-down",
-        Word::Known(CodeRisk::OneShard) => "code-risk-one-shard",
         Word::Known(CodeRisk::OneComputer) => "code-risk-one-computer",
         Word::Unknown(word) => return placeholder_id("code-risk", word),
     };
@@ -283,7 +282,6 @@ const fn risk_label_id(risk: CodeRisk) -> &'static str {
     match risk {
         CodeRisk::Unfiled => "code-only-unfiled",
         CodeRisk::Down => "code-only-down",
-        CodeRisk::OneShard => "code-only-one-shard",
         CodeRisk::OneComputer => "code-only-one-computer",
     }
 }

@@ -90,12 +90,7 @@ async fn download_csv(
     file.write_all(csv.as_bytes()).at_path(destination)?;
     file.finish()?;
 
-    let mut answer = response::to_json(&recorded)?;
-    let missing = session.client.missing().all();
-    if !missing.is_empty() {
-        answer["missing"] = missing.into();
-    }
-
+    let answer = response::to_json(&recorded)?;
     if csv
         .split([',', ';', '\r', '\n'])
         .any(has_leading_zero_or_plus)
@@ -229,13 +224,7 @@ pub async fn downloads(session: &Session, action: Action) -> CliResult {
         Action::List(page) => page,
         Action::Gone { download } => {
             let answer = session.call_raw(ForgetDownload::new(download)).await?;
-            let is_complete = session.client.missing().take().is_empty();
-            let done = if is_complete {
-                "downloads-forgotten"
-            } else {
-                "downloads-forgotten-partly"
-            };
-            return print_json_or_message(&answer, done);
+            return print_json_or_message(&answer, "downloads-forgotten");
         }
     };
 

@@ -6,7 +6,6 @@ use allod_api::{
     MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, Request, SetMirror, ShowMirror, Text,
     placeholder_id,
 };
-use allod_client::shards::format_shards;
 use allod_platform::file::others_can_read;
 use clap::Subcommand;
 
@@ -56,15 +55,10 @@ pub async fn mirror(session: &Session, args: ActionArgs<Action>) -> CliResult {
 /// Says that the mirror is removed, and whether its database still holds copies.
 fn print_removed(removed: &MirrorRemovedJson) -> CliResult {
     print_message("mirror-removed")?;
-    if !removed.waiting.is_empty() {
-        let count = removed.waiting.len();
-        let shards = format_shards(&removed.waiting);
-        print_with_hint(msg!("mirror-waiting", count, shards))?;
-    }
 
     if removed.left_copies {
         print_message("mirror-left")?;
-    } else if removed.waiting.is_empty() {
+    } else {
         print_message("mirror-emptied")?;
     }
     Ok(())

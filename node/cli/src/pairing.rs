@@ -771,7 +771,6 @@ async fn print_paired(session: &Session, pairing: &PairingJson) -> CliResult {
 /// Returns a sentence that names the other side, and says whether that name is proven.
 async fn describe_peer(session: &Session, id: &str, pairing: &PairingJson) -> String {
     let peer = pairing.peer.as_text();
-    // A known customer may be another shard's, where this name means somebody else.
     let identity = if pairing.returning {
         translate("page-returning")
     } else {

@@ -1,9 +1,8 @@
-//! The `admin store` command, which moves a company's store to PostgreSQL and manages its shards.
+//! The `admin store` command, which moves a company's store to PostgreSQL and manages it there.
 //! The work happens in this process, since no node runs in the home.
 
-use std::{num::ParseIntError, path::PathBuf};
+use std::path::PathBuf;
 
-use allod_client::shards::format_shards;
 use allod_core::{computer::blocking, failure::NodeRefusal};
 use allod_home::{
     config::PostgresSettings,
@@ -36,8 +35,8 @@ enum Action {
     Join {
         #[command(flatten)]
         files: DatabaseFileArgs,
-        #[arg(long, value_name = "N|new", value_parser = parse_shard_choice)]
-        shard: ShardChoice,
+        #[arg(long, value_name = "N", default_value_t = 0, hide_default_value = true)]
+        shard: u8,
     },
     Restored {
         #[command(flatten)]
@@ -55,17 +54,6 @@ struct DatabaseFileArgs {
     url_file: PathBuf,
     #[arg(long, value_name = "FILE")]
     secret_file: PathBuf,
-}
-
-/// A shard's number, or none for a new one.
-#[derive(Clone, Copy, Debug)]
-struct ShardChoice(Option<u8>);
-
-fn parse_shard_choice(text: &str) -> Result<ShardChoice, ParseIntError> {
-    if text == "new" {
-        return Ok(ShardChoice(None));
-    }
-    Ok(ShardChoice(Some(text.parse()?)))
 }
 
 pub async fn store(session: &Session, args: StoreArgs) -> CliResult {
@@ -135,15 +123,12 @@ struct JoinedJson {
     shard: u8,
 }
 
-/// Makes this home the standby of an existing shard, or the writer of a new one.
-async fn join(
-    session: &Session,
-    files: DatabaseFileArgs,
-    ShardChoice(existing_shard): ShardChoice,
-) -> CliResult {
+/// Makes this home a standby of the shard.
+async fn join(session: &Session, files: DatabaseFileArgs, shard: u8) -> CliResult {
     let home = session.home.clone();
     let files = validate_files(session, files).await?;
-    let (shard, name) = blocking(move || join::join(&home, &files, existing_shard)).await?;
+    let files = PostgresSettings { shard, ..files };
+    let name = blocking(move || join::join(&home, files)).await?;
 
     end_if_json(&JoinedJson { shard })?;
     print_message(msg!(
@@ -152,11 +137,7 @@ async fn join(
         home = session.home.display(),
         name
     ))?;
-    print_message(if existing_shard.is_some() {
-        "store-joined-standby"
-    } else {
-        "store-joined-new"
-    })
+    print_message("store-joined-standby")
 }
 
 #[derive(Serialize)]
@@ -192,10 +173,8 @@ async fn accept_restored_shard(session: &Session, consent: Consent) -> CliResult
     }
 
     if !others.is_empty() {
-        print_message(msg!(
-            "store-restored-others",
-            shards = format_shards(&others)
-        ))?;
+        let shards = Vec::from_iter(others.iter().map(u8::to_string)).join(", ");
+        print_message(msg!("store-restored-others", shards))?;
     }
     print_message("store-restored-next")
 }

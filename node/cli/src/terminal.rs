@@ -26,9 +26,9 @@ pub(crate) mod service;
 use std::{cell::RefCell, path::PathBuf, time::Duration};
 
 use allod_api::{Call, Request};
-use allod_client::{ANSWER_DEADLINE, Client, ClientError, PendingAnswer, shards::format_shards};
+use allod_client::{ANSWER_DEADLINE, Client, ClientError, PendingAnswer};
 use allod_home::revocation_mark;
-use allod_messages::{Facts, Message};
+use allod_messages::Message;
 use allod_platform::home::require_writable_disk;
 use allod_protocol::model::refusal::Code;
 use futures::future::LocalBoxFuture;
@@ -45,7 +45,7 @@ pub use self::{
 use self::{
     error::Failure,
     response::Answer,
-    screen::{eprint_unless_json, parse_or_print_json, print_json_or_message},
+    screen::{parse_or_print_json, print_json_or_message},
 };
 
 /// How long a cancelled command may take to tell the node so.
@@ -113,33 +113,6 @@ impl Session {
     /// Like [`Self::call_raw`], for a caller that handles some of the client's errors itself.
     pub fn try_call_raw(&self, request: impl Request) -> PendingAnswer<'_, Value> {
         self.client.call(request.to_call().untyped())
-    }
-
-    /// Warns if a shard has not contributed to the answers so far.
-    pub fn warn_of_missing_shards(&self) {
-        if let Some(facts) = self.take_missing_shards() {
-            eprint_unless_json(msg!("shards-missing", ..facts));
-        }
-    }
-
-    /// Fails with the message `id` if a shard has not contributed to an answer. Commands that must
-    /// reach every customer end with this check.
-    pub fn require_all_shards(&self, id: &'static str) -> CliResult {
-        match self.take_missing_shards() {
-            Some(facts) => Err(CliError::failed(Code::Unreachable, msg!(id, ..facts))),
-            None => Ok(()),
-        }
-    }
-
-    fn take_missing_shards(&self) -> Option<Facts> {
-        let missing = self.client.missing().take();
-        if missing.is_empty() {
-            return None;
-        }
-        Some(facts!(
-            count = missing.len(),
-            shards = format_shards(&missing)
-        ))
     }
 
     /// Whether any part of a home exists, even a damaged one. Then `init` would be bad advice.

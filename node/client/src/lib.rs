@@ -26,7 +26,6 @@
 mod direct;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod first_visit;
-pub mod shards;
 #[cfg(not(target_arch = "wasm32"))]
 mod socket;
 #[cfg(not(target_arch = "wasm32"))]
@@ -186,7 +185,6 @@ pub struct Client {
     is_passphrase_from_file: bool,
     /// The language in which values are typed.
     lang: Lang,
-    scope: shards::ShardScope,
     /// The id of the login for which it calls.
     login: Option<String>,
     /// The caller's proxy variables, encoded.
@@ -217,7 +215,6 @@ impl Client {
             passphrase: OnceLock::new(),
             is_passphrase_from_file: false,
             lang: Lang::English,
-            scope: shards::ShardScope::default(),
             login: None,
             system_proxy: None,
         }
@@ -330,8 +327,7 @@ impl Client {
         parse_body(answer, call.parse)
     }
 
-    /// Sends any request, such as one that is forwarded to another shard. An empty answer is
-    /// `null`.
+    /// Sends any request. An empty answer is `null`.
     pub fn call_raw<A: DeserializeOwned>(
         &self,
         method: &str,
@@ -419,11 +415,7 @@ impl Client {
 
     /// Sends one request. A refusal comes back as an error.
     async fn send(&self, builder: Builder, url: &Url, body: Body) -> Result<Response, ClientError> {
-        let mut builder = self
-            .scope
-            .add_header(builder)
-            .uri(url.as_str())
-            .header(HOST, "allod");
+        let mut builder = builder.uri(url.as_str()).header(HOST, "allod");
         if let Some(passphrase) = self.passphrase.get() {
             builder = builder.header(PASSPHRASE_HEADER, passphrase.as_str());
         }
@@ -452,7 +444,6 @@ impl Client {
         let response = transport.send(builder.body(body).map_err(broken)?).await?;
         let status = response.status();
         if status.is_success() {
-            self.scope.record_missing(response.headers());
             return Ok(response);
         }
 

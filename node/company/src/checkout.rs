@@ -18,7 +18,6 @@ use allod_app::{
     server::{Api, Reply, Routes},
 };
 use allod_core::{doctor::Check, failure::NodeRefusal};
-use allod_daemon::HasNode;
 use allod_protocol::{
     model::{limits::LEASE_MAX, postal, refusal::Refusal},
     peer::{
@@ -35,7 +34,6 @@ use allod_protocol::{
 
 use self::files::SiteFiles;
 use crate::{
-    codes,
     own_checkout::{Checkout, Page, load_codes},
     own_domain::{self, FileCheck},
 };
@@ -113,7 +111,7 @@ async fn ensure_code(api: &Api, ask: Box<PairingAsk>) -> Reply<()> {
     if let Some(usable) = others.iter().position(|code| is_usable(api, code)) {
         others.remove(usable);
     } else {
-        let at = codes::choose_addresses(&[], api.node().shards_with_addresses()?)?;
+        let at = command::CodeAddresses::Here;
         api.output(command::AddCheckoutCode { ask, at }).await?;
     }
 

@@ -13,7 +13,6 @@ use allod_api::{CheckJson, Items, ListChecks, ListLostMailboxes, LostMailboxJson
 use allod_app::{
     relays::own_relays,
     server::{Api, Reply, Routes},
-    shards::OtherShards,
 };
 use allod_core::{computer::tls::Certificate, doctor::Check, failed_path::check_silent_relay};
 use allod_daemon::daily_backups;
@@ -58,7 +57,7 @@ pub fn routes() -> Routes {
     routes!("node", [list_checks, list_lost_mailboxes])
 }
 
-/// Runs the checks of this shard. It returns those that fail, and that of the backup in any case.
+/// Runs the checks. It returns those that fail, and that of the backup in any case.
 ///
 /// # Errors
 /// While the node is locked, or its store can't be read.
@@ -134,7 +133,7 @@ async fn check_codes(api: &Api) -> Reply<Option<Check>> {
 
 /// Gives up the mailboxes at each removed relay that no longer answers.
 ///
-/// A relay may shut down after its removal, and only the shard that removed it checked it then.
+/// A relay may shut down after its removal, and it was checked only then.
 async fn give_up_silent_relays(api: &Api) -> Reply<()> {
     for relay in api.output(ListRemovedRelays).await? {
         if api.relays().is_silent(&relay, LAST_CALL_AGE_MAX) {
@@ -176,31 +175,16 @@ fn check_certificate(in_use: &Certificate) -> Option<Check> {
     }
 }
 
-async fn list_checks(api: Api, others: OtherShards, _: ListChecks) -> Reply<Items<CheckJson>> {
-    let own = if api.is_company() {
+async fn list_checks(api: Api, _: ListChecks) -> Reply<Items<CheckJson>> {
+    let checks = if api.is_company() {
         run_checks(&api).await?
     } else {
         Vec::new()
     };
-    let mut checks = report(own).checks;
-
-    let remote_lists = others.forward_request::<Items<CheckJson>>().await;
-    for remote in remote_lists.into_iter().flat_map(|(_, list)| list.items) {
-        let is_duplicate = checks
-            .iter()
-            .any(|known| known.id == remote.id && known.facts == remote.facts);
-        if !remote.ok && !is_duplicate {
-            checks.push(remote);
-        }
-    }
-    Ok(Items::single_page(checks))
+    Ok(Items::single_page(report(checks).checks))
 }
 
-async fn list_lost_mailboxes(
-    api: Api,
-    others: OtherShards,
-    _: ListLostMailboxes,
-) -> Reply<Items<LostMailboxJson>> {
+async fn list_lost_mailboxes(api: Api, _: ListLostMailboxes) -> Reply<Items<LostMailboxJson>> {
     give_up_silent_relays(&api).await?;
 
     let mut mailboxes = Vec::new();
@@ -217,9 +201,6 @@ async fn list_lost_mailboxes(
         }
     }
 
-    for (_, list) in others.forward_request::<Items<LostMailboxJson>>().await {
-        mailboxes.extend(list.items);
-    }
     Ok(Items::single_page(mailboxes))
 }
 

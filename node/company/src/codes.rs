@@ -14,7 +14,7 @@ use allod_app::{
     server::{Api, Reply, Routes},
 };
 use allod_core::failure::NodeRefusal;
-use allod_daemon::{HasNode, shard_addresses};
+use allod_daemon::HasNode;
 use allod_home::config::normalize_announced;
 use allod_network::{any_public, is_unreachable_from_outside};
 use allod_protocol::{
@@ -41,12 +41,12 @@ pub fn routes() -> Routes {
     routes!("codes", [add_code, codes, replace_codes, remove_code])
 }
 
-/// Describes a code, with its reach and its risk. `members` are the company's shards, if it has
-/// any.
-fn code_json(code: CodeView, members: &[Member]) -> CodeJson {
-    let named_shards = shards_named_in(&code, members);
-    let reach = code_reach(&code, members);
-    let risk = code_risk(&code, &named_shards, members.len());
+/// Describes a code, with its reach and its risk. `first` is shard 0, which alone takes new
+/// customers, if the store is in PostgreSQL.
+fn code_json(code: CodeView, first: Option<&Member>) -> CodeJson {
+    let named_shard = first.filter(|shard| names_shard(&code, shard));
+    let reach = code_reach(&code, first);
+    let risk = code_risk(&code, named_shard);
 
     CodeJson {
         id: code.id.to_full_string(),
@@ -55,7 +55,7 @@ fn code_json(code: CodeView, members: &[Member]) -> CodeJson {
         dead_for_phones: code.is_unusable_for_phones(),
         too_much_for_phones: code.ask.as_ref().and_then(beyond_phones).is_some(),
         replaces: None,
-        shards: named_shards.iter().map(|member| member.row.shard).collect(),
+        shards: Vec::from_iter(named_shard.map(|member| member.row.shard)),
         risk: risk.map(Into::into),
         link: app_link(code.app.as_deref(), &code.text),
         code: code.text,
@@ -71,30 +71,23 @@ fn announces_address(member: &Member, address: &String) -> bool {
     member.row.notice.addresses.contains(address)
 }
 
-/// The shards that announce one of a code's addresses. A code for a front address names none.
-fn shards_named_in<'m>(code: &CodeView, members: &'m [Member]) -> Vec<&'m Member> {
-    if code.is_front {
-        return Vec::new();
-    }
+/// Whether a shard announces one of a code's addresses. A code for a front address names none.
+fn names_shard(code: &CodeView, shard: &Member) -> bool {
+    let mut addresses = code.addresses.iter();
+    !code.is_front && addresses.any(|address| announces_address(shard, address))
+}
 
-    members
-        .iter()
-        .filter(|member| {
-            code.addresses
-                .iter()
-                .any(|address| announces_address(member, address))
-        })
-        .collect()
+/// Shard 0 with its addresses, if the store is in PostgreSQL.
+fn first_shard(api: &Api) -> Reply<Option<Member>> {
+    Ok(api.node().shards_with_addresses()?.into_iter().next())
 }
 
 /// From where a customer who scans this code can reach the company.
-fn code_reach(code: &CodeView, members: &[Member]) -> CodeReach {
+fn code_reach(code: &CodeView, first: Option<&Member>) -> CodeReach {
     let is_still_ours = |address: &&String| {
         code.is_front
             || code.still_ours.contains(address)
-            || members
-                .iter()
-                .any(|member| announces_address(member, address))
+            || first.is_some_and(|shard| announces_address(shard, address))
     };
     let addresses: Vec<String> = code
         .addresses
@@ -117,14 +110,12 @@ fn code_reach(code: &CodeView, members: &[Member]) -> CodeReach {
 }
 
 /// The single point of failure that a code depends on, if it has one.
-fn code_risk(code: &CodeView, named_shards: &[&Member], shard_count: usize) -> Option<CodeRisk> {
-    match named_shards {
-        // A relay hands out the card of every shard, and keeps loans for one that is down.
+fn code_risk(code: &CodeView, named_shard: Option<&Member>) -> Option<CodeRisk> {
+    match named_shard {
+        // A relay hands out the card, and keeps loans while the company is down.
         _ if !code.relays.is_empty() => code.is_unfiled.then_some(CodeRisk::Unfiled),
-        [] => None,
-        _ if named_shards.iter().all(|member| !member.is_up) => Some(CodeRisk::Down),
-        [_] if shard_count > 1 => Some(CodeRisk::OneShard),
-        [only] if omits_an_endpoint(code, only) => Some(CodeRisk::OneComputer),
+        Some(shard) if !shard.is_up => Some(CodeRisk::Down),
+        Some(shard) if omits_an_endpoint(code, shard) => Some(CodeRisk::OneComputer),
         _ => None,
     }
 }
@@ -146,11 +137,15 @@ pub async fn add_code(api: Api, request: AddCode) -> Reply<CodeJson> {
     if let Some(what) = ask.as_deref().and_then(beyond_phones) {
         return Err(NodeRefusal::CodeBeyondPhones { what }.into());
     }
-    let members = api.node().shards_with_addresses()?;
-    let at = choose_addresses(&request.front, members.clone())?;
+    let first = first_shard(&api)?;
+    let at = if request.front.is_empty() {
+        CodeAddresses::Here
+    } else {
+        CodeAddresses::Front(normalize_announced(&request.front)?)
+    };
 
     let code = api.output(command::AddCode { ask, at }).await?;
-    Ok(code_json(code, &members))
+    Ok(code_json(code, first.as_ref()))
 }
 
 /// The first part of an ask that a customer can't answer by typing on a phone, if there is one. A
@@ -170,25 +165,13 @@ fn beyond_phones(ask: &PairingAsk) -> Option<String> {
     Some(selector.to_string())
 }
 
-/// Chooses the addresses of a new code: `front` if given, or else those of this node or of all
-/// shards.
-pub(crate) fn choose_addresses(front: &[String], mut members: Vec<Member>) -> Reply<CodeAddresses> {
-    // A code holds few addresses, so those of the shards that have room come first.
-    members.sort_by_key(|member| (!member.is_up, member.row.notice.customers));
-    Ok(match (front, members.len()) {
-        ([], 0 | 1) => CodeAddresses::Here,
-        ([], _) => CodeAddresses::Shards(shard_addresses::interleave_addresses(&members)),
-        _ => CodeAddresses::Front(normalize_announced(front)?),
-    })
-}
-
 /// Lists the counter codes.
 pub async fn codes(api: Api, _: ListCodes) -> Reply<Items<CodeJson>> {
-    let members = api.node().shards_with_addresses()?;
+    let first = first_shard(&api)?;
     let codes = api.output(command::Codes {}).await?;
     Ok(codes
         .into_iter()
-        .map(|code| code_json(code, &members))
+        .map(|code| code_json(code, first.as_ref()))
         .collect())
 }
 

@@ -2,7 +2,6 @@
 
 mod downloads;
 mod lent_name;
-mod merge;
 mod names;
 mod numbers;
 mod queue;

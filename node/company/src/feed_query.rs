@@ -1,18 +1,18 @@
-//! The parameters of a read of the feed, for its handler and for the merge of all shards' feeds.
+//! The parameters of a read of the feed.
 
 use std::time::Duration;
 
 use allod_api::GatewayReadFeed;
 use allod_app::server::{bad_parameter, parse_page};
 use allod_core::failure::Failure;
-use allod_protocol::back_office::feed::{PAGE_MAX, positions::Positions};
+use allod_protocol::back_office::feed::PAGE_MAX;
 
 /// The longest wait for changes, in seconds. Proxies rarely allow more.
 pub const WAIT_MAX_S: u64 = 60;
 
 /// The parameters of `GET /v1/feed`.
 pub struct FeedQuery {
-    pub after: Option<Positions>,
+    pub after: Option<String>,
     pub limit: usize,
     pub wait: Duration,
 }
@@ -20,14 +20,13 @@ pub struct FeedQuery {
 impl FeedQuery {
     /// Checks the request's parameters, and fills in their defaults.
     pub fn parse(request: GatewayReadFeed) -> Result<Self, Failure> {
-        let after = request.after.map(|text| text.parse()).transpose()?;
         let limit = if request.limit.is_none() {
             PAGE_MAX
         } else {
             parse_page(request.limit, None)?.limit
         };
         Ok(Self {
-            after,
+            after: request.after,
             limit,
             wait: parse_wait(request.wait)?,
         })

@@ -1,8 +1,8 @@
 //! A company's gateway, through which its own programs reach the node with API keys that have
 //! scopes.
 //!
-//! A call passes [`listener`], [`server`], `access_log`, `api_key_check`, `router`, the router of
-//! shards and `idempotency` before it reaches its handler.
+//! A call passes [`listener`], [`server`], `access_log`, `api_key_check`, `router`, a standby's
+//! forwarding and `idempotency` before it reaches its handler.
 
 mod access_log;
 pub(crate) mod admin_routes;
@@ -22,6 +22,5 @@ mod rights;
 mod router;
 mod selling;
 pub mod server;
-mod shard_control;
 mod threads;
 mod webhook;

@@ -90,10 +90,7 @@ fn is_node_unavailable(failure: &Failure) -> bool {
 
 /// Whether the same call may succeed later.
 fn is_temporary(failure: &Failure) -> bool {
-    let lacks_shared_rows =
-        failure.code == Code::Unreachable && failure.id.starts_with("node-company-");
     is_node_unavailable(failure)
-        || lacks_shared_rows
         || responses::is_lease_refusal(failure)
         || matches!(
             failure.id,

@@ -1,5 +1,4 @@
-//! Reads the header `Idempotency-Key` of a program's call, for the gateway and for the router of
-//! shards.
+//! Reads the header `Idempotency-Key` of a program's call.
 
 use allod_api::{GatewayDone, Operation};
 use allod_app::server::{bad_parameter, input::BufferedBody};
@@ -79,16 +78,6 @@ fn parse_header(head: &Parts) -> Option<&str> {
         .and_then(|rest| rest.strip_suffix('"'));
     let name = unquoted.unwrap_or(text);
     (1..=KEY_MAX_BYTES).contains(&name.len()).then_some(name)
-}
-
-/// The identity under which the first shard records which shard got a call. It matches any request
-/// with the same header.
-pub fn identify_shard_choice(call: IdempotentCall) -> IdempotentCall {
-    IdempotentCall {
-        id: first_half(sha256(&[b"allod/call-shard/1", &call.id])),
-        request: [0; 32],
-        ..call
-    }
 }
 
 fn first_half(digest: [u8; 32]) -> [u8; 16] {

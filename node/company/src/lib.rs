@@ -1,5 +1,5 @@
-//! The logic of a company's node: its customers, counter codes, selling, logins, the gateway, the
-//! mirror and shards.
+//! The logic of a company's node: its customers, counter codes, selling, logins, the gateway and
+//! the mirror.
 //!
 //! [`routes()`] is this crate's part of the control API. The node also starts these:
 //!
@@ -9,8 +9,7 @@
 //! [`customers::roster::Roster`] follows the feed in memory, and [`mirror`] copies what customers
 //! lend into the company's PostgreSQL database. [`selling::background`] sells on its markets.
 //!
-//! If the store is in PostgreSQL, [`shards::Shards`] reaches the company's other nodes, and
-//! [`shards::router`] decides which of them answer a request.
+//! If the store is in PostgreSQL, a standby passes calls on with its [`standby::WriterClient`].
 
 #[macro_use]
 extern crate allod_app;
@@ -34,9 +33,9 @@ mod parcels;
 mod recipients;
 pub mod review;
 pub mod selling;
-pub mod shards;
 pub mod sign_test;
 pub mod staff;
+pub mod standby;
 
 use allod_app::server::Routes;
 
@@ -50,8 +49,6 @@ pub fn routes() -> Routes {
         codes::routes(),
         customer_list::routes(),
         customers::routes::routes(),
-        shards::returning::routes(),
-        shards::routes::routes(),
         gateway::admin_routes::routes(),
         give::routes(),
         mirror::routes::routes(),

@@ -4,8 +4,7 @@
 //! lend, and confirms that after the database has committed. Until then no purge is confirmed to a
 //! customer. This module starts and stops the worker, and changes its settings while it is stopped.
 //!
-//! Each shard of a company writes and removes only its own customers' rows. A new setting reaches
-//! the other shards like any shared item, and their workers follow it.
+//! A node writes and removes only its own customers' rows, so several can share a database.
 
 mod database;
 mod reader;
@@ -43,7 +42,7 @@ const CHECK_TIMEOUT: Duration = Duration::from_secs(5);
 struct WorkerTask(Mutex<Option<JoinHandle<()>>>);
 
 /// Starts the worker of a company's node. It waits while the node is locked, and ends if no mirror
-/// is set and no other shard could set one.
+/// is set.
 pub async fn start(api: Api) {
     if api.is_company() {
         let worker = api.state::<WorkerTask>();
@@ -86,7 +85,6 @@ async fn set_database(api: &Api, url: DatabaseUrl, old_copies: OldCopies) -> Res
         api.run(SetMirror {
             database: name,
             url,
-            old_copies_are_gone: old_copies == OldCopies::DeclaredGone,
         })
         .await?;
         Ok(may_be_left)
@@ -110,10 +108,7 @@ async fn remove_database(api: &Api, old_copies: OldCopies) -> Result<bool, Failu
 
     let removing = async {
         let may_be_left = empty_former_database(api, &before, old_copies).await?;
-        api.run(RemoveMirror {
-            old_copies_are_gone: old_copies == OldCopies::DeclaredGone,
-        })
-        .await?;
+        api.run(RemoveMirror).await?;
         Ok(may_be_left)
     };
     with_worker_stopped(api, &mut task, removing).await
@@ -157,10 +152,9 @@ pub(crate) async fn last_status(api: &Api) -> Result<Option<MirrorJson>, Failure
     let due = system.behind;
     let locked = system.system.except.len() as u64;
     let is_filled = mirror.progress.is_some_and(|progress| progress.is_filled);
-    let has_pending_setting = node.shard.is_some() && mirror.next.is_some();
     let state = if mirror.url.is_none() {
         MirrorState::NeedsUrl
-    } else if !is_filled || has_pending_setting {
+    } else if !is_filled {
         MirrorState::Filling
     } else if due + locked > 0 {
         MirrorState::Behind

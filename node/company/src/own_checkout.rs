@@ -82,7 +82,7 @@ impl Checkout {
     }
 }
 
-/// The checkout codes, newest first. Two shards may each have made one at the same time.
+/// The checkout codes, newest first. Two shards of an earlier version may each have made one.
 pub async fn load_codes(api: &Api) -> Reply<Vec<CodeView>> {
     let mut codes = api.output(command::Codes {}).await?;
     codes.retain(|code| code.is_checkout);

@@ -119,7 +119,14 @@ pub(crate) async fn run_domain_task(
     };
     let result = published_file.find_key(&claim.key);
     let card_key = api.output(ShowCardKey).await?.ok_or(Refusal::NoDomain {})?;
-    let named_card_key = LastNamedCardKey::update(api, published_file.card_key()).await?;
+    // The key under `card` is that of shard 0, and a later one may have another.
+    let is_later_shard = api.shard().is_some_and(|shard| shard != 0);
+    let answer = if is_later_shard && published_file.addresses().card_keys.contains(&card_key) {
+        SiteKey::Named(card_key)
+    } else {
+        published_file.card_key()
+    };
+    let named_card_key = LastNamedCardKey::update(api, answer).await?;
     let lacks_card_key = ![SiteKey::Unknown, SiteKey::Named(card_key)].contains(&named_card_key);
 
     if result != CheckResult::NoAnswer && !restore_keys.is_empty() {

@@ -1,13 +1,12 @@
 //! Turns the parcel code of a web shop's order into a label, for staff and for programs.
 //!
-//! The engine decides which order a code serves. These handlers know only their own shard, and
-//! wait for a loan that is still on its way.
+//! The engine decides which order a code serves.
 
 use std::time::Duration;
 
 use allod_api::{
-    CountParcelLoans, GiveBackParcel, ParcelGivenBackJson, ParcelLabelJson, ParcelLoansJson,
-    ParcelsJson, ReadParcel, ReadTypedParcel, ShowParcels, Time,
+    GiveBackParcel, ParcelGivenBackJson, ParcelLabelJson, ParcelsJson, ReadParcel, ReadTypedParcel,
+    ShowParcels, Time,
 };
 use allod_app::server::{Api, Reply, Routes};
 use allod_core::relay::client_pool::Collection;
@@ -36,8 +35,7 @@ pub fn routes() -> Routes {
             read_parcel,
             read_typed_parcel,
             give_back_parcel,
-            show_parcels,
-            count_parcel_loans
+            show_parcels
         ]
     )
 }
@@ -90,55 +88,36 @@ async fn show_parcels(api: Api, _: ShowParcels) -> Reply<ParcelsJson> {
     Ok(ParcelsJson { any })
 }
 
-/// Counts this shard's loans that have a code. With `wait`, it says that there are none only after
+/// Parses a code as staff paste it, and waits until a loan has it. It says that none has only after
 /// the relays were read, or have failed.
-pub async fn count_parcel_loans(api: Api, request: CountParcelLoans) -> Reply<ParcelLoansJson> {
-    let code = parse_code(&request.code)?;
+async fn await_loan(api: &Api, text: &str) -> Reply<ParcelCode> {
+    let code: ParcelCode = text.parse().map_err(|_| Refusal::BadParcelCode {})?;
     let started = Instant::now();
     loop {
         let collection = api.relays().collection();
         let search = api.output(command::FindParcel { code }).await?;
+        if search.loans > 0 {
+            return Ok(code);
+        }
+
         let is_unread =
             search.has_relays && (collection != Collection::Done || !search.has_taken_all);
-
         let patience = if is_unread && collection != Collection::Failed {
             COLLECTION_TIMEOUT
         } else {
             ARRIVAL_TIME
         };
-        if search.loans > 0 || !request.wait || started.elapsed() >= patience {
-            return Ok(ParcelLoansJson {
-                loans: search.loans,
-                is_unread,
-            });
+        if started.elapsed() >= patience {
+            let code = code.to_string();
+            let refusal = if is_unread {
+                Refusal::ParcelRelaysUnread { code }
+            } else {
+                Refusal::ParcelUnknown { code }
+            };
+            return Err(refusal.into());
         }
         sleep(SEARCH_PAUSE).await;
     }
-}
-
-/// Parses a code as staff paste it.
-pub fn parse_code(text: &str) -> Result<ParcelCode, Refusal> {
-    text.parse().map_err(|_| Refusal::BadParcelCode {})
-}
-
-/// The refusal for a code that no loan has.
-pub fn not_found(code: ParcelCode, is_unread: bool) -> Refusal {
-    let code = code.to_string();
-    if is_unread {
-        Refusal::ParcelRelaysUnread { code }
-    } else {
-        Refusal::ParcelUnknown { code }
-    }
-}
-
-/// Parses a code, and waits until a loan here has it.
-async fn await_loan(api: &Api, text: &str) -> Reply<ParcelCode> {
-    let code = parse_code(text)?;
-    let found = count_parcel_loans(api.clone(), CountParcelLoans::new(text).wait(true)).await?;
-    if found.loans == 0 {
-        return Err(not_found(code, found.is_unread).into());
-    }
-    Ok(code)
 }
 
 /// Describes an order's loan. `None` if its values make no address.

@@ -4,13 +4,9 @@
 use std::time::Duration;
 
 use allod_api::{ApproveReview, CustomersBackJson, ReviewJson, ShowReview, Time};
-use allod_app::{
-    server::{Api, Reply, Routes},
-    shards::OtherShards,
-};
+use allod_app::server::{Api, Reply, Routes};
 use allod_core::doctor::Check;
 use allod_protocol::{
-    model::refusal::Code,
     operations::review::{Approve, List, PendingReview},
     step::command::Status,
 };
@@ -23,27 +19,12 @@ pub fn routes() -> Routes {
     routes!("node", [review_show, review_approve])
 }
 
-async fn review_show(api: Api, others: OtherShards, _: ShowReview) -> Reply<ReviewJson> {
-    let pending = api.output(List).await?;
-    let review = review_json(&api, pending).await?;
-    Ok(review.merge_shards(others.forward_request().await))
+async fn review_show(api: Api, _: ShowReview) -> Reply<ReviewJson> {
+    review_json(&api, api.output(List).await?).await
 }
 
-async fn review_approve(
-    api: Api,
-    others: OtherShards,
-    ApproveReview { id }: ApproveReview,
-) -> Reply<ReviewJson> {
-    let local = api.output(Approve(id)).await;
-    let remote = others.forward_request().await;
-    let local = match local {
-        // Only another shard was restored.
-        Err(failure) if failure.code == Code::NotFound && !remote.is_empty() => {
-            api.output(List).await?
-        }
-        local => local?,
-    };
-    Ok(review_json(&api, local).await?.merge_shards(remote))
+async fn review_approve(api: Api, ApproveReview { id }: ApproveReview) -> Reply<ReviewJson> {
+    review_json(&api, api.output(Approve(id)).await?).await
 }
 
 /// Describes a review, with how many customers are back. The engine maintains these counts, but a

@@ -12,21 +12,16 @@ use allod_api::{
     AddLogin, AddedLoginJson, AuditAttempt, AuditJson, CheckLogin, DoneJson, Items, ListAudit,
     ListStaff, LoginJson, RemoveLogin,
 };
-use allod_app::{
-    server::{Api, Reply, Routes, bad_parameter, internal_failure, parse_page},
-    shards::OtherShards,
-};
+use allod_app::server::{Api, Reply, Routes, bad_parameter, internal_failure, parse_page};
 use allod_core::{computer::blocking, passphrase};
 use allod_crypto::{ct_eq, hash_password};
 use allod_protocol::{
     back_office::staff::{self, FindLogin, PasswordHash, ProxySecret},
-    model::refusal::{Code, Refusal},
+    model::refusal::Refusal,
     step::command::ReadAudit,
 };
 use rand_core::Rng;
 use zeroize::Zeroizing;
-
-use crate::shards::HasShards;
 
 /// Lets one password be hashed at a time, since each takes 64 MiB and a processor.
 #[derive(Default)]
@@ -129,24 +124,14 @@ fn normalize_password(typed: &str) -> Zeroizing<String> {
     Zeroizing::new(words.join(" "))
 }
 
-async fn list_audit(api: Api, others: OtherShards, request: ListAudit) -> Reply<Items<AuditJson>> {
+async fn list_audit(api: Api, request: ListAudit) -> Reply<Items<AuditJson>> {
     let page = parse_page(request.limit, request.after)?;
     let read = ReadAudit {
         customer: request.customer,
         by: request.by,
-        page: others.own_page(&page),
+        page,
     };
-    let own_page = match api.output(read).await {
-        // Another shard may have this customer.
-        Err(failure) if failure.code == Code::NotFound && api.shards().is_some() => {
-            Items::from_iter([])
-        }
-        listing => Items::from_listing(listing?),
-    };
-
-    Ok(others
-        .merge_pages(&page, own_page, |entry: &AuditJson| entry.line.clone())
-        .await)
+    Ok(Items::from_listing(api.output(read).await?))
 }
 
 async fn audit_attempt(

@@ -48,7 +48,6 @@ const DELIVERY_TABLES: [Table; 3] = [Table::OwnLogs, Table::Postings, Table::Rec
 pub struct Changes {
     log: Mutex<ChangeLog>,
     feed: watch::Sender<()>,
-    shared: watch::Sender<()>,
     own: watch::Sender<()>,
     deliveries: watch::Sender<()>,
     is_retired: AtomicBool,
@@ -130,9 +129,6 @@ impl Changes {
         if writes_to(batch, &[Table::Feed, Table::Systems]) {
             self.wake_feed();
         }
-        if writes_to(batch, &[Table::Agreed, Table::Unpublished]) {
-            self.shared.send_replace(());
-        }
 
         if writes_to(batch, &OWN_TABLES) || batch.written(Revision::key().as_bytes()).is_some() {
             self.wake_own_data();
@@ -187,12 +183,6 @@ impl Changes {
     /// is missed in between.
     pub fn subscribe_feed(&self) -> watch::Receiver<()> {
         self.feed.subscribe()
-    }
-
-    /// Subscribes to each commit that changes or adopts one of the items that a company's shards
-    /// share.
-    pub fn subscribe_shared_items(&self) -> watch::Receiver<()> {
-        self.shared.subscribe()
     }
 
     /// Subscribes to each commit that may have changed a record, a grant, a relationship or

@@ -124,7 +124,7 @@ allod_protocol::refusals! {
     DatabaseInUse { } = "node-database-in-use", Conflict;
     DatabaseDamaged { column: Text } = "node-database-damaged", Damaged;
     NoShard { } = "node-shard-unknown", NotFound;
-    /// The move or the join that began this shard has not ended.
+    /// The move that began this shard has not ended.
     ShardFilling { shard: Number } = "node-shard-filling", Conflict;
     /// Another node is the shard's writer, and this one was not started as a standby.
     ShardWritten { shard: Number } = "node-shard-written", Conflict;
@@ -150,7 +150,6 @@ allod_protocol::refusals! {
     ShardServed { shard: Number } = "node-shard-served", Conflict;
     /// Nothing shows that the shard went back in time, and the caller has not declared it.
     ShardNotBehind { shard: Number } = "node-shard-not-behind", Usage;
-    TooManyShards { } = "node-shard-too-many", Conflict;
     /// Another command has seized the shard.
     ShardContested { } = "node-shard-contested", Conflict;
     /// The database failed in the middle of a command that can be repeated.
@@ -224,16 +223,6 @@ allod_protocol::refusals! {
     TooManyCalls { } = "node-gateway-call-too-many", Conflict;
     BadWebhook { } = "node-gateway-bad-webhook", Usage;
     PrivateWebhook { } = "node-gateway-private-webhook", Usage;
-
-    // What a company's shards share.
-    /// Another shard changed the same item first. `sort` names the kind of item.
-    CompanyConflict { sort: Text, item: Text } = "node-company-conflict", Conflict;
-    /// The first shard has not yet published what the company had.
-    CompanyNotShared { } = "node-company-not-shared", Unreachable;
-    /// With this nothing has changed. With the next one, the change is made on this shard and is
-    /// published later.
-    CompanyUnread { } = "node-company-unread", Unreachable;
-    CompanyUnconfirmed { } = "node-company-unconfirmed", Unreachable;
 
     // The checkout of a web shop.
     NoCheckout { } = "node-checkout-none", NotFound;

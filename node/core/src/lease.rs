@@ -221,13 +221,6 @@ impl Lease {
         self.0.as_ref()?.shard.end_reason()
     }
 
-    /// Whether the shard has the latest of the items that its company's shards share.
-    pub fn is_current(&self) -> bool {
-        self.0
-            .as_ref()
-            .is_none_or(|shared| shared.shard.is_current())
-    }
-
     /// Blocks the engine's thread until the lease is held, even before [`Lease::mark_writer`].
     ///
     /// # Errors
@@ -250,8 +243,6 @@ pub trait LeasedShard: Send + Sync {
     fn is_writer(&self) -> bool;
     /// Whether the database has confirmed that within the length of a lease.
     fn holds_lease(&self) -> bool;
-    /// Whether the shard has the latest of the items that its company's shards share.
-    fn is_current(&self) -> bool;
     /// The time since a writer's last confirmed commit began.
     fn unconfirmed_for(&self) -> Option<Duration>;
     /// Why this node is done with the shard, if it is.

@@ -25,10 +25,10 @@ use crate::{
 
 /// A running node, as its handlers see it. It also has the methods of its [`Environment`].
 pub trait System: Send + Sync {
-    /// Runs a command of the engine, in agreement with the other shards of a company.
+    /// Runs a command of the engine.
     fn run_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>>;
 
-    /// Runs a command that only reads, without waiting for other shards.
+    /// Runs a command that only reads.
     fn read_erased(&self, command: AnyCommand)
     -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>>;
 

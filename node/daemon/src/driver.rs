@@ -18,8 +18,7 @@
 //!
 //! On PostgreSQL the thread waits for the shard's lease before a batch, before its effects, and
 //! before each message leaves. A process can be frozen at any of these points, and most reads come
-//! from a cache. While the shard lacks the latest of its company's shared items, the thread takes
-//! only orders, so no job runs and no customer's message is handled.
+//! from a cache.
 
 mod exit;
 mod fair_queue;
@@ -131,7 +130,6 @@ impl Driver {
             counted: CheckProgress::Unfinished,
             last_input_at: Duration::ZERO,
             memory_trims: 0,
-            deferred: None,
             network_queue: FairQueue::new(),
             courier_queue: FairQueue::new(),
             snapshots: Vec::new(),
@@ -184,10 +182,6 @@ struct EngineThread {
     last_input_at: Duration,
     /// How often freed memory was returned to the system since the last input.
     memory_trims: usize,
-    /// An input that arrived just as the shard fell behind its company, and waits until it has
-    /// caught up. It is boxed, since the unused bytes of a large `None` would keep stale stack
-    /// contents after the node is locked.
-    deferred: Option<Box<Input>>,
     network_queue: FairQueue<NetworkEvent>,
     courier_queue: FairQueue<Event>,
     /// The backups that are under way.
@@ -214,7 +208,7 @@ impl EngineThread {
         }
 
         let mut steps = Uncommitted::default();
-        let mut next = Some(self.next_allowed_input());
+        let mut next = Some(self.wait_for_input());
         self.await_lease()?;
         self.check_disk_space(&mut steps)?;
 

@@ -7,6 +7,7 @@ use allod_home::config::Settings;
 use allod_protocol::{
     engine::{self, Step, host::Host},
     model::time::Now,
+    operations::takeover::ShardPlace,
     step::{
         effect::{Effect, Message},
         event::Event,
@@ -88,12 +89,14 @@ impl Machine for Host {
     }
 }
 
-/// Returns the [`MakeOpener`] for a home with these settings.
+/// Returns the [`MakeOpener`] for a home with these settings. `shard` is its place in a store in
+/// PostgreSQL.
 #[must_use]
-pub fn make_opener(settings: &Settings) -> MakeOpener {
+pub fn make_opener(settings: &Settings, shard: Option<ShardPlace>) -> MakeOpener {
     let defaults = engine::Settings::new(&settings.name, settings.kind.into_kind());
     let settings = engine::Settings {
         carrier: settings.forwards_hints(),
+        shard,
         ..defaults
     };
     Arc::new(move |vault| {

@@ -4,26 +4,17 @@ use std::sync::Arc;
 
 use allod_app::server::Api;
 
-use crate::{company::Company, node::Node};
+use crate::node::Node;
 
 /// What a daemon's [`Api`] holds beyond a phone's.
 pub trait HasNode {
     /// The running node.
     fn node(&self) -> &Arc<Node>;
-
-    /// This node's part in its company.
-    fn company(&self) -> Arc<Company>;
 }
 
 impl HasNode for Api {
     fn node(&self) -> &Arc<Node> {
         self.extension()
             .expect("a daemon's API is made with its node")
-    }
-
-    fn company(&self) -> Arc<Company> {
-        self.extension()
-            .cloned()
-            .expect("a daemon's API is made with its company")
     }
 }

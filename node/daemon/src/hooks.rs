@@ -22,7 +22,6 @@ pub const HOOKS: Hooks = Hooks {
     backup_until: Some(|api| Box::pin(daily_backups::schedule::holds_until(api))),
     before_dialling: Some(|api, addresses| Box::pin(api.node().allow_dialling(addresses))),
     are_addresses_local: Some(allod_network::is_unreachable_from_outside),
-    before_confirming: None,
     petname: None,
     list_rights: None,
     show_right: None,

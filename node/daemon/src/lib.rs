@@ -6,7 +6,6 @@
 //! - [`driver`] runs the engine on its own thread, which callers reach through a [`handle`].
 //! - [`bridge`] connects that thread to the network, and to the [`courier`] for all that goes
 //!   through relays.
-//! - [`company`] keeps the shards of a company in agreement.
 //! - [`build_api`] offers the node to the handlers as their `System`. Those that need more of it
 //!   use [`HasNode`].
 //! - [`server`] serves the control socket, and [`routes`] has the handlers for backups.
@@ -23,7 +22,6 @@ pub mod assistants;
 pub mod background;
 mod backup;
 pub mod bridge;
-pub mod company;
 pub mod courier;
 pub mod daily_backups;
 pub mod doctor;

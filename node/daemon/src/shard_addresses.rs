@@ -1,4 +1,4 @@
-//! Where customers reach each shard of a company, for its counter codes and the file at its domain.
+//! Where customers reach each shard of a company, for the file at its domain.
 
 use std::sync::Arc;
 

@@ -14,7 +14,7 @@ use allod_protocol::{
 };
 use axum::http::Extensions;
 
-use crate::{company::Company, node::Node};
+use crate::node::Node;
 
 /// Makes the state that a node's handlers share. `extensions` holds what the crates above this one
 /// add to it.
@@ -25,9 +25,7 @@ pub fn build_api(
     hooks: Hooks,
     mut extensions: Extensions,
 ) -> Api {
-    let company = Arc::<Company>::default();
     extensions.insert(Arc::clone(&node));
-    extensions.insert(Arc::clone(&company));
     Api::new(Host {
         platform: Platform::Computer,
         kind: node.settings.kind,
@@ -40,23 +38,18 @@ pub fn build_api(
         stopping: node.stopping(),
         hooks,
         extensions,
-        system: Arc::new(NodeSystem {
-            node,
-            company,
-            environment,
-        }),
+        system: Arc::new(NodeSystem { node, environment }),
     })
 }
 
 struct NodeSystem {
     node: Arc<Node>,
-    company: Arc<Company>,
     environment: &'static dyn Environment,
 }
 
 impl System for NodeSystem {
     fn run_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>> {
-        Box::pin(self.company.run(&self.node, command))
+        Box::pin(self.node.engine.run_erased(command))
     }
 
     fn read_erased(

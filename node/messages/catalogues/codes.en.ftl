@@ -2,6 +2,8 @@
 
 code-only-companies = Only a company can have a counter code.
     .try = for a single-use invitation: allod peer invite
+only-first-shard = Only the Allod of shard 0 takes new customers, and changes your codes, your checkout or your website. This one serves the customers that it already has.
+    .try = the same command on the machine that serves shard 0
 code-too-many = You already have { $most } counter codes. That’s the limit.
     .try = allod code list, then allod code remove with one you no longer use
 code-not-found = You don’t have a counter code with the id { $id }.
@@ -58,7 +60,7 @@ code-no-phones = Phones can’t use this code. They need one that was created af
 code-dead-for-phones = Phones can no longer use this code, because you’ve removed every relay in it. Print a new one.
 code-replaced = Take down the old codes, and print the new ones: allod code show ID --png code.png
 code-replaced-publish = The new codes don’t work until you publish the file on { $site } again: allod admin domain > allod.json
-code-risk-down = No one can connect with this code right now, because every shard it leads to is down. It will work again when one of them is back or a standby takes over.
+code-risk-down = No one can connect with this code right now, because the Allod it leads to is down. It will work again when that Allod is back or a standby takes over.
 
 ## The page.
 

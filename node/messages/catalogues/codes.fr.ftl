@@ -2,6 +2,8 @@
 
 code-only-companies = Seule une entreprise a un code de comptoir.
     .try = pour une invitation à usage unique : allod peer invite
+only-first-shard = Seul l’Allod de la partition 0 accueille de nouveaux clients et modifie vos codes, votre page de commande ou votre site web. Celui-ci sert les clients qu’il a déjà.
+    .try = la même commande sur la machine qui sert la partition 0
 code-too-many = Vous avez déjà { $most } codes de comptoir. C’est le maximum.
     .try = allod code list, puis allod code remove avec un code qui ne sert plus
 code-not-found = Vous n’avez pas de code de comptoir { $id }.
@@ -58,7 +60,7 @@ code-no-phones = Les téléphones ne peuvent pas utiliser ce code. Il leur en fa
 code-dead-for-phones = Les téléphones ne peuvent plus utiliser ce code : vous avez retiré tous ses relais. Imprimez-en un nouveau.
 code-replaced = Retirez les anciens codes, et imprimez les nouveaux : allod code show ID --png code.png
 code-replaced-publish = Les nouveaux codes ne fonctionneront qu’une fois le fichier de { $site } republié : allod admin domain > allod.json
-code-risk-down = Personne ne peut se relier par ce code en ce moment : toutes les partitions où il mène sont arrêtées. Il fonctionnera de nouveau dès que l’une d’elles reviendra ou qu’un Allod en réserve aura pris le relais.
+code-risk-down = Personne ne peut se relier par ce code en ce moment : l’Allod où il mène est arrêté. Il fonctionnera de nouveau dès que cet Allod reviendra ou qu’un Allod en réserve aura pris le relais.
 
 ## La page.
 

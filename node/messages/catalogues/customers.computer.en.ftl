@@ -25,7 +25,6 @@ customers-column-last = Last change
 customers-column-rest = Other details
 customers-as-of = as of
 customers-file-stem = customers
-customers-file-stem-incomplete = customers-incomplete
 
 customers-title = { $count ->
         [0] No customers yet
@@ -97,7 +96,6 @@ downloads-column-rows = Customers
 downloads-column-delete = Delete because of
 downloads-column-file = File
 downloads-forgotten = Noted. That file is no longer listed.
-downloads-forgotten-partly = Noted. Some customers can’t be reached right now, so that file may be listed again later. If it is, confirm again that it’s gone.
 downloads-form = Download for a spreadsheet
 downloads-form-values = <b>A download can’t be taken back.</b> Each customer in it is told. If one takes their details back, you must delete the file.
 downloads-zeros = If you open the file with a double-click, a spreadsheet drops the first 0 of a postcode and the + of a phone number. Import it instead, with those columns as text.
@@ -115,25 +113,5 @@ downloads-say-gone = I’ve removed it
 downloads-notice = Delete a file you downloaded
 downloads-notice-why = It contains customer data that you’re no longer allowed to keep.
 
-## A company with several shards. The page calls them groups, except where the reader has to tell the operator.
-
-shards-only-this = This only covers shard { $shard }, one of the company’s { $count }. “allod customer list” lists customers from all of them.
-shards-names = Names are only looked up on this shard. For a customer on another shard, use the id from “allod customer list”.
-shards-records-of-one = This customer is on shard { $shard }, one of { $count }. A reply only covers that shard’s records.
-watching-shards-missing = Customers on { $count ->
-        [one] shard
-       *[other] shards
-    } { $shards } may not have been told, because there was no response. You still have to tell them.
-    .try = run the same command again once all shards are up; anyone who still has the notice open won’t get it twice
-ask-everybody-shards-missing = Customers on { $count ->
-        [one] shard
-       *[other] shards
-    } { $shards } may not have been asked, because there was no response.
-    .try = run the same command again once all shards are up; anyone who already lends it or still has the request open won’t be asked twice
-page-shards-import = Anything you import here is kept with customer group { $shard }, and can only be linked to customers in that group. For another group, import it on that group’s computer.
-page-shards-not-asked = Some customers weren’t asked this time. To include them, ask again when all customers can be shown.
-page-shards-leak-title = Some customers haven’t been told yet
-page-shards-leak-again = Allod won’t try again by itself. Keep this screen open and send it again.
-page-shards-leak-do = Send it again
 customers-column-address = Postal address
 customers-shares-number = { $name } (shared number)

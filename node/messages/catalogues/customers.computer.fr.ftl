@@ -25,7 +25,6 @@ customers-column-last = Dernier changement
 customers-column-rest = Autres informations
 customers-as-of = en date du
 customers-file-stem = clients
-customers-file-stem-incomplete = clients-incomplet
 
 customers-title = { $count ->
         [0] Pas encore de clients
@@ -97,7 +96,6 @@ downloads-column-rows = Clients
 downloads-column-delete = À supprimer pour
 downloads-column-file = Fichier
 downloads-forgotten = C’est noté. Ce fichier n’est plus dans la liste.
-downloads-forgotten-partly = C’est noté. Certains clients sont injoignables pour l’instant : ce fichier reviendra peut-être dans la liste. Dites alors de nouveau qu’il n’existe plus.
 downloads-form = Télécharger pour un tableur
 downloads-form-values = <b>Un téléchargement ne se reprend pas.</b> Chaque client concerné le saura. Si l’un d’eux reprend ses informations, vous devrez supprimer le fichier.
 downloads-zeros = Si vous ouvrez le fichier d’un double clic, le tableur retire le premier 0 des codes postaux et le + des numéros de téléphone. Importez-le plutôt, avec ces colonnes au format texte.
@@ -115,25 +113,5 @@ downloads-say-gone = Fichier détruit
 downloads-notice = Supprimez un fichier que vous avez téléchargé
 downloads-notice-why = Il contient des données client que vous n’avez plus le droit de garder.
 
-## A company with several shards. The page calls them groups, except where the reader has to tell the operator.
-
-shards-only-this = Ceci ne couvre que la partition { $shard }, l’une des { $count } de l’entreprise. « allod customer list » liste les clients de toutes.
-shards-names = Les noms ne sont cherchés que sur cette partition. Pour un client d’une autre, donnez l’identifiant que montre « allod customer list ».
-shards-records-of-one = Ce client est sur la partition { $shard }, l’une des { $count }. Une réponse ne couvre que les fiches de cette partition.
-watching-shards-missing = Les clients { $count ->
-        [one] de la partition
-       *[other] des partitions
-    } { $shards } n’ont peut-être pas été prévenus, faute de réponse. Il vous reste à les prévenir.
-    .try = relancez la même commande quand toutes les partitions répondent ; ceux qui ont encore le signalement ouvert ne le recevront pas deux fois
-ask-everybody-shards-missing = Les clients { $count ->
-        [one] de la partition
-       *[other] des partitions
-    } { $shards } n’ont peut-être pas reçu la demande, faute de réponse.
-    .try = relancez la même commande quand toutes les partitions répondent ; ceux qui prêtent déjà ou ont encore la demande ne la recevront pas deux fois
-page-shards-import = Ce que vous importez ici est rangé avec le groupe { $shard } de vos clients, et ne peut être rattaché qu’à eux. Pour un autre groupe, importez-le sur l’ordinateur de ce groupe.
-page-shards-not-asked = Certains clients n’ont pas reçu cette demande. Pour les inclure, refaites-la quand tous peuvent être affichés.
-page-shards-leak-title = Certains clients ne sont pas encore prévenus
-page-shards-leak-again = Allod ne réessaiera pas de lui-même. Gardez cet écran ouvert et renvoyez le signalement.
-page-shards-leak-do = Le renvoyer
 customers-column-address = Adresse postale
 customers-shares-number = { $name } (numéro en double)

@@ -25,21 +25,6 @@ give-refused = { $peer } has refused records of the kind { $kind }. Nothing was 
     .try = if they have changed their mind: allod lend { $peer } '{ $kind }/*/NAME' --purpose service --mode give
 give-own-details = { $record } is for your company’s own details, and can’t be given this way. Nothing was changed.
     .try = an id other than “me”
-node-company-conflict = Another shard changed { $sort ->
-        [record] { $item }
-        [system] the system { $item }
-        [key] this key
-        [domain] the domain
-        [mirror] the mirror
-       *[other] the same item
-    } first, so your change wasn’t applied.
-    .try = check its current state, and make your change again if you still want it
-node-company-not-shared = This shard doesn’t have the company’s keys and systems yet, because shard 0 hasn’t run since it was moved.
-    .try = on a shard 0 machine: allod run
-node-company-unread = The database didn’t return the data shared by the company’s shards. Nothing was changed.
-    .try = again when the database is responding; to see why it isn’t: allod doctor
-node-company-unconfirmed = The change was made on this shard, but the database hasn’t confirmed it for the others. Allod will keep trying.
-    .try = when the database is responding, check that the change was applied; to see why it isn’t responding: allod doctor
 node-gateway-address = "{ $address }" isn’t an address with a port.
     .try = allod run --gateway 127.0.0.1:8400
 node-gateway-port = The gateway can’t listen on { $address }: { $why }.
@@ -65,17 +50,17 @@ node-gateway-away = { $cause ->
        *[other] again in a few seconds
     }
 node-gateway-shard-away = { $cause ->
-        [down] Shard { $shard } isn’t running, so its customers can’t be reached.
-        [no-gateway] Shard { $shard } is running without a gateway, so the other shards can’t reach its customers.
+        [down] No Allod is serving shard { $shard } right now, so its customers can’t be reached.
+        [no-gateway] The Allod serving shard { $shard } has no gateway, so this one can’t pass calls to it.
         [certificate] The server at the address for shard { $shard } doesn’t have that shard’s certificate, so nothing was sent there.
         [in-doubt] Shard { $shard } received the call but didn’t respond. It may have processed it.
-        [unknown] The database isn’t responding, so Allod can’t tell which shards are running.
+        [unknown] The database isn’t responding, so this Allod can’t tell which one is serving.
        *[other] Shard { $shard } isn’t responding at its gateway address.
     }
     .try = { $cause ->
         [no-gateway] start it with: allod run --gateway HOST:PORT
-        [certificate] check the address it announces to the other shards: allod run --gateway-announce HOST:PORT
-        [no-answer] again in a few seconds, then check the address it announces to the other shards: allod run --gateway-announce HOST:PORT
+        [certificate] check the address it announces to its standbys: allod run --gateway-announce HOST:PORT
+        [no-answer] again in a few seconds, then check the address it announces to its standbys: allod run --gateway-announce HOST:PORT
        *[other] again in a few seconds
     }
 node-gateway-lacks-scope = This key doesn’t have the scope { $scope }.
@@ -174,7 +159,7 @@ help-admin-system-webhook-new-secret = Create a new secret; the previous one als
 help-admin-system-remove = Remove a system and its keys, which declares that its copies are gone
 help-admin-system-remove-name = Its name in allod admin system list
 help-run-gateway = For a company: let its programs call this address using a key [default: as in config.toml]
-help-run-gateway-announce = Where the company’s other shards reach this gateway; shards are experimental [default: where it listens, or this machine’s address]
+help-run-gateway-announce = Where standbys reach this gateway [default: where it listens, or this machine’s address]
 help-run-tls-cert = The gateway’s certificate with its chain, as PEM; required unless it’s on 127.0.0.1
 help-run-tls-key = The private key for that certificate, as PEM
 help-demo-customer = Start a made-up customer who accepts your invitation and keeps running

@@ -25,21 +25,6 @@ give-refused = { $peer } a refusé les fiches du type { $kind }. Rien n’a chan
     .try = si cette personne a changé d’avis : allod lend { $peer } "{ $kind }/*/NOM" --purpose service --mode give
 give-own-details = { $record } est réservé aux coordonnées de votre entreprise, et ne peut pas être donné ainsi. Rien n’a changé.
     .try = un autre identifiant que « me »
-node-company-conflict = Une autre partition a modifié { $sort ->
-        [record] { $item }
-        [system] le système { $item }
-        [key] cette clé
-        [domain] le domaine
-        [mirror] le miroir
-       *[other] la même chose
-    } juste avant : votre modification n’est pas retenue.
-    .try = regardez ce qu’il en est, et refaites votre modification si vous y tenez
-node-company-not-shared = Cette partition ne connaît pas encore les clés et les systèmes de l’entreprise, car la partition 0 n’a pas démarré depuis son transfert.
-    .try = sur une machine de la partition 0 : allod run
-node-company-unread = La base n’a pas fourni ce que les partitions de l’entreprise ont en commun. Rien n’a changé.
-    .try = recommencez quand la base répondra ; pour savoir ce qui l’en empêche : allod doctor
-node-company-unconfirmed = La modification est faite sur cette partition, mais la base ne l’a pas confirmée pour les autres. Allod continue d’essayer.
-    .try = quand la base répondra, vérifiez que la modification tient ; pour savoir ce qui l’en empêche : allod doctor
 node-gateway-address = « { $address } » n’est pas une adresse suivie d’un port.
     .try = allod run --gateway 127.0.0.1:8400
 node-gateway-port = La passerelle ne peut pas écouter sur { $address } : { $why }.
@@ -65,17 +50,17 @@ node-gateway-away = { $cause ->
        *[other] recommencez dans quelques secondes
     }
 node-gateway-shard-away = { $cause ->
-        [down] La partition { $shard } est à l’arrêt : ses clients sont injoignables.
-        [no-gateway] La partition { $shard } tourne sans passerelle : les autres n’ont pas accès à ses clients.
+        [down] Aucun Allod ne sert la partition { $shard } en ce moment : ses clients sont injoignables.
+        [no-gateway] L’Allod qui sert la partition { $shard } n’a pas de passerelle : celui-ci ne peut pas lui transmettre d’appels.
         [certificate] Ce qui répond à l’adresse de la partition { $shard } n’a pas son certificat : rien n’y a été envoyé.
         [in-doubt] La partition { $shard } a reçu l’appel sans y répondre. Elle l’a peut-être exécuté.
-        [unknown] La base de données ne répond pas : Allod ne sait pas quelles partitions tournent.
+        [unknown] La base de données ne répond pas : cet Allod ne sait pas lequel est en service.
        *[other] La partition { $shard } ne répond pas à l’adresse de sa passerelle.
     }
     .try = { $cause ->
-        [no-gateway] démarrez-la avec : allod run --gateway HÔTE:PORT
-        [certificate] vérifiez l’adresse qu’elle donne aux autres : allod run --gateway-announce HÔTE:PORT
-        [no-answer] recommencez dans quelques secondes, puis vérifiez l’adresse qu’elle donne aux autres : allod run --gateway-announce HÔTE:PORT
+        [no-gateway] démarrez-le avec : allod run --gateway HÔTE:PORT
+        [certificate] vérifiez l’adresse qu’elle donne aux Allod en réserve : allod run --gateway-announce HÔTE:PORT
+        [no-answer] recommencez dans quelques secondes, puis vérifiez l’adresse qu’elle donne aux Allod en réserve : allod run --gateway-announce HÔTE:PORT
        *[other] recommencez dans quelques secondes
     }
 node-gateway-lacks-scope = Cette clé n’a pas le droit { $scope }.
@@ -174,7 +159,7 @@ help-admin-system-webhook-new-secret = Créer un nouveau secret ; l’ancien sig
 help-admin-system-remove = Retirer un système et ses clés, ce qui déclare qu’il ne garde plus aucune copie
 help-admin-system-remove-name = Son nom dans allod admin system list
 help-run-gateway = Pour une entreprise : laisser ses logiciels appeler cette adresse, avec une clé [par défaut : selon config.toml]
-help-run-gateway-announce = L’adresse à laquelle les autres partitions joignent cette passerelle ; les partitions sont expérimentales [par défaut : celle où elle écoute, ou celle de la machine]
+help-run-gateway-announce = L’adresse à laquelle les Allod en réserve joignent cette passerelle [par défaut : celle où elle écoute, ou celle de la machine]
 help-run-tls-cert = Le certificat de la passerelle et sa chaîne, en PEM ; nécessaire ailleurs que sur 127.0.0.1
 help-run-tls-key = La clé privée de ce certificat, en PEM
 help-demo-customer = Lancer un client fictif, qui accepte votre invitation et reste en marche

@@ -69,11 +69,6 @@ mirror-locked = The database won’t let Allod change the rows for { $count ->
 mirror-answers = no problems detected
 mirror-removed = The mirror has been removed.
 mirror-emptied = Its tables no longer hold your customers’ rows. The database’s logs and backups may still hold them.
-mirror-waiting = { $count ->
-    [one] Shard { $shards } may still have
-   *[other] Shards { $shards } may still have
- } rows in its tables. A shard removes them once it’s running and can reach that database. Until then, its customers won’t be told that copies of their data have been removed.
-    .try = on that shard: allod admin mirror
 mirror-left = The previous database couldn’t be emptied. You have declared that its copies are gone, and customers will be told so.
 mirror-file-open = Other users of this computer can read the URL: { HIDE($bare-path) }
 check-mirror = mirror

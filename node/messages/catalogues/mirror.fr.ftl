@@ -69,11 +69,6 @@ mirror-locked = La base ne laisse pas Allod modifier les lignes { $count ->
 mirror-answers = aucune panne constatée
 mirror-removed = Il n’y a plus de miroir.
 mirror-emptied = Ses tables ne contiennent plus les lignes de vos clients. Les journaux et les sauvegardes de la base peuvent encore les contenir.
-mirror-waiting = { $count ->
-    [one] La partition { $shards } a
-   *[other] Les partitions { $shards } ont
- } peut-être encore des lignes dans ses tables. Une partition les retire dès qu’elle tourne et joint cette base. D’ici là, le retrait des copies n’est pas confirmé à ses clients.
-    .try = sur cette partition : allod admin mirror
 mirror-left = L’ancienne base n’a pas pu être vidée. Vous avez déclaré que ses copies n’existent plus, et c’est ce que liront vos clients.
 mirror-file-open = D’autres personnes sur cet ordinateur peuvent lire l’URL : { HIDE($bare-path) }
 check-mirror = miroir

@@ -30,7 +30,6 @@ reach-title = How customers reach you
 reach-other-ways = Other ways
 reach-set-up = Set up
 reach-nobody = Customers outside your network can’t reach you, or tell you when they take details back.
-reach-one-shard = The router, the address and what is known about them apply to customer group { $shard } only.
 reach-first-title = How will customers reach you?
 reach-relay = Use a relay (recommended)
 reach-relay-how = Customers who use a phone need one. Get its address from someone you trust.

@@ -30,7 +30,6 @@ reach-title = Comment vos clients vous joignent
 reach-other-ways = Autres moyens
 reach-set-up = Régler
 reach-nobody = Hors de votre réseau, vos clients ne peuvent ni vous joindre ni vous prévenir quand ils reprennent leurs informations.
-reach-one-shard = La box, l’adresse et ce que l’on en sait ne concernent que le groupe de clients { $shard }.
 reach-first-title = Comment vos clients vous joindront-ils ?
 reach-relay = Passer par un relais (recommandé)
 reach-relay-how = Indispensable pour vos clients sur téléphone. Demandez son adresse à quelqu’un de confiance.

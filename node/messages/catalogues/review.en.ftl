@@ -44,7 +44,7 @@ review-restore-site = Customers lend you nothing, and your printed codes don’t
 review-restore-no-site = You have no verified website, so each customer has to confirm your restore in their Allod. Tell them that you restored a backup, since Allod asks them that.
 review-restore-publish-codes = Printed codes work again once the new file is on { $site }. Reprint any that you made before you verified that website.
     .try = allod admin domain > allod.json, then publish that file
-review-restore-print-codes = The counter codes you printed no longer work, because a backup doesn’t hold their key. Print them again after your review, unless only one of several shards was restored.
+review-restore-print-codes = The counter codes you printed no longer work, because a backup doesn’t hold their key. Print them again after your review.
     .try = allod code list, then allod code show ID --png code.png
 
 ## The page.

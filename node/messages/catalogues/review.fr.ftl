@@ -44,7 +44,7 @@ review-restore-site = Vos clients ne vous prêtent rien, et vos codes imprimés 
 review-restore-no-site = Vous n’avez pas de site web vérifié : chaque client doit donc confirmer votre restauration dans son Allod. Prévenez-les, car Allod leur demandera si vous l’avez annoncée.
 review-restore-publish-codes = Vos codes imprimés fonctionneront de nouveau une fois le nouveau fichier publié sur { $site }. Réimprimez ceux qui datent d’avant la vérification de ce site.
     .try = allod admin domain > allod.json, puis publier ce fichier
-review-restore-print-codes = Vos codes de comptoir imprimés ne fonctionnent plus, car une sauvegarde ne contient pas leur clé. Réimprimez-les après votre vérification, sauf si une seule de vos partitions a été restaurée.
+review-restore-print-codes = Vos codes de comptoir imprimés ne fonctionnent plus, car une sauvegarde ne contient pas leur clé. Réimprimez-les après votre vérification.
     .try = allod code list, puis allod code show ID --png code.png
 
 ## The page.

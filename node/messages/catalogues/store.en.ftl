@@ -38,11 +38,11 @@ node-database-damaged = The data stored as "{ $column }" in the database can’t
 node-database-has-vault = This data folder keeps its keys in PostgreSQL, where the secret file protects them. It has no passphrase and can’t be locked.
     .try = keep the secret file safe; to take the keys out of memory: allod stop
 node-shard-unknown = The database has no shard with this number.
-    .try = check the number; to add a shard: allod admin store join --url-file FILE --secret-file FILE --shard new
+    .try = allod admin store join --url-file FILE --secret-file FILE
 node-shard-filling = Shard { $shard } is incomplete because the command creating it hasn’t finished.
     .try = { $shard ->
         [0] in the data folder that was being moved, repeat: allod admin store move --url-file FILE --secret-file FILE
-       *[other] in a new data folder: allod admin store join --url-file FILE --secret-file FILE --shard { $shard }
+       *[other] it has no customers, so use shard 0: allod admin store join --url-file FILE --secret-file FILE
      }
 node-shard-fenced = Another Allod has taken over this shard, so this one has stopped.
     .try = to run it as a standby: allod run --standby
@@ -57,13 +57,11 @@ node-database-broke-off = The database stopped responding or refused a change, s
 node-shard-of-another = Shard { $shard } of this database belongs to another data folder, which calls itself "{ $name }". Nothing was changed.
     .try = check the URL, since each company needs a database of its own; to serve that company, in a new data folder: allod admin store join --url-file FILE --secret-file FILE --shard { $shard }
 node-shard-lost = The database has no shard { $shard }. If it was rolled back to before that shard was added, it has none of that shard’s customers.
-    .try = check the URL and look for a newer copy of the database; otherwise they must connect again, and a new data folder must replace this one: allod admin store join --url-file FILE --secret-file FILE --shard new
+    .try = check the URL and look for a newer copy of the database; otherwise they must connect again, to shard 0: allod admin store join --url-file FILE --secret-file FILE
 node-shard-served = An Allod is serving shard { $shard } right now. Nothing was changed.
     .try = only if the database was restored to an earlier state: stop every Allod for this shard, then try again
 node-shard-not-behind = There’s no sign that shard { $shard } was rolled back, but a new data folder wouldn’t be able to tell. Nothing was changed.
     .try = only if the database was restored to an earlier state, because customers then lend nothing until your website or they confirm it: allod admin store restored --yes
-node-shard-too-many = This company has 256 shards, which is the maximum.
-    .try = allod admin store join --url-file FILE --secret-file FILE --shard NUMBER
 node-shard-contested = Another command has changed this shard in the meantime, so this one has stopped.
     .try = let the other one finish, then: allod doctor
 node-move-person = Only a company can keep its store in PostgreSQL. Your own data doesn’t need a database.
@@ -89,7 +87,6 @@ store-moved-secret = Keep a copy of { $secret }, separate from the database’s 
 store-moved-next = Next: allod run --standby
 store-joined = { $home } is a data folder for shard { $shard } of { $name }. It only holds settings.
 store-joined-standby = Give every data folder for this shard the same "announce" in config.toml, listing all their addresses, and set this one’s [gateway]. Then: allod run --standby
-store-joined-new = The shard is new and has no customers yet. It can start serving once shard 0 has run on this database. Set "announce" and [gateway] in its config.toml. Then: allod run --standby
 store-restored-ask = There’s no sign that shard { $shard } was rolled back. If you continue, its customers lend nothing until your website or they confirm it. Was the database restored to an earlier state?
 store-restored = Shard { $shard } will continue from what the database holds now. Later changes are lost.
 store-restored-pause = You can’t read what its customers lend until they send it again. They do once your verified website has the new key (allod admin domain), or once each confirms it. What they took back stays taken back.
@@ -118,7 +115,7 @@ doctor-shard-sampled = only { $count } customers were checked, because checking 
 doctor-shard-ok = shard { $shard } is complete and no older than when this data folder last saw it
 doctor-shards-ok = { $count ->
     [one] the only shard is being served
-   *[other] all { $count } are being served
+   *[other] all { $count } are being served, each by an Allod of its own, which your programs must call separately
  }
 doctor-shards-unserved = No Allod is serving { $count ->
     [one] shard { $shards }, so its
@@ -147,14 +144,14 @@ doctor-writer-waits = The database hasn’t confirmed anything for several secon
 
 ## Help.
 
-help-admin-store = Keep a company’s store in PostgreSQL, for standbys and for shards, which are experimental
+help-admin-store = Keep a company’s store in PostgreSQL, so that it can have standbys
 help-admin-store-move = Move the store and keys from this data folder into PostgreSQL while Allod is stopped; you can interrupt and repeat this
 help-admin-store-move-url-file = The file containing the database’s URL
 help-admin-store-move-secret-file = A file with at least 32 random bytes, which protects the keys in place of a passphrase
-help-admin-store-join = Create a data folder that only holds settings, for a standby or for a new shard (experimental)
+help-admin-store-join = Create a data folder that only holds settings, for a standby or a new machine
 help-admin-store-join-url-file = The file containing the database’s URL
 help-admin-store-join-secret-file = The file with the store’s current secret
-help-admin-store-join-shard = The number of a shard, or "new" to add one; having several shards is experimental
+help-admin-store-join-shard = The shard to serve, in a store that has several [default: 0]
 help-admin-store-restored = Accept that the database was rolled back; your website or this shard’s customers then have to confirm it
 help-admin-store-restored-yes = Declare a rollback even though no data folder has detected one
 help-admin-store-secret = Replace the secret that protects the database; stop every Allod first

@@ -38,11 +38,11 @@ node-database-damaged = Ce que la base contient sous « { $column } » est illis
 node-database-has-vault = Ce dossier garde ses clés dans PostgreSQL, sous la protection du fichier du secret. Il n’a pas de phrase de passe et ne se verrouille pas.
     .try = gardez le fichier du secret en lieu sûr ; pour retirer les clés de la mémoire : allod stop
 node-shard-unknown = La base n’a pas de partition portant ce numéro.
-    .try = vérifiez le numéro ; pour ajouter une partition : allod admin store join --url-file FICHIER --secret-file FICHIER --shard new
+    .try = allod admin store join --url-file FICHIER --secret-file FICHIER
 node-shard-filling = La partition { $shard } est incomplète, car la commande qui l’a commencée n’est pas allée au bout.
     .try = { $shard ->
         [0] dans le dossier en cours de transfert, relancez : allod admin store move --url-file FICHIER --secret-file FICHIER
-       *[other] dans un nouveau dossier : allod admin store join --url-file FICHIER --secret-file FICHIER --shard { $shard }
+       *[other] elle n’a aucun client, utilisez donc la partition 0 : allod admin store join --url-file FICHIER --secret-file FICHIER
      }
 node-shard-fenced = Un autre Allod a repris cette partition : celui-ci s’est arrêté.
     .try = pour qu’il attende son tour : allod run --standby
@@ -57,13 +57,11 @@ node-database-broke-off = La base a cessé de répondre ou a refusé une modific
 node-shard-of-another = La partition { $shard } de cette base appartient à un autre dossier, qui se présente comme « { $name } ». Rien n’a changé.
     .try = vérifiez l’URL, car chaque entreprise a besoin de sa propre base ; pour servir celle-ci, dans un nouveau dossier : allod admin store join --url-file FICHIER --secret-file FICHIER --shard { $shard }
 node-shard-lost = La base n’a pas de partition { $shard }. Si elle est revenue à une date antérieure à son ajout, elle n’en connaît aucun client.
-    .try = vérifiez l’URL et cherchez une copie plus récente de la base ; sinon, ces clients devront se relier de nouveau, et un nouveau dossier remplace celui-ci : allod admin store join --url-file FICHIER --secret-file FICHIER --shard new
+    .try = vérifiez l’URL et cherchez une copie plus récente de la base ; sinon, ces clients devront se relier de nouveau, à la partition 0 : allod admin store join --url-file FICHIER --secret-file FICHIER
 node-shard-served = Un Allod sert la partition { $shard } en ce moment. Rien n’a changé.
     .try = seulement si la base a été ramenée à un état antérieur : arrêtez tous les Allod de cette partition, puis recommencez
 node-shard-not-behind = Rien n’indique que la partition { $shard } soit revenue en arrière, mais un dossier neuf ne peut pas le savoir. Rien n’a changé.
     .try = seulement si la base a été ramenée à un état antérieur, car vos clients ne prêteront plus rien avant que votre site ou eux-mêmes le confirment : allod admin store restored --yes
-node-shard-too-many = Cette entreprise a 256 partitions, ce qui est le maximum.
-    .try = allod admin store join --url-file FICHIER --secret-file FICHIER --shard NUMÉRO
 node-shard-contested = Une autre commande a modifié cette partition entre-temps : celle-ci s’est arrêtée.
     .try = laissez l’autre se terminer, puis : allod doctor
 node-move-person = Seule une entreprise peut placer son stockage dans PostgreSQL. Vos propres données n’ont pas besoin d’une base.
@@ -89,7 +87,6 @@ store-moved-secret = Gardez une copie du fichier { $secret }, à l’écart des 
 store-moved-next = Ensuite : allod run --standby
 store-joined = { $home } est un dossier pour la partition { $shard } de l’entreprise { $name }. Il ne contient que des réglages.
 store-joined-standby = Donnez à tous les dossiers de cette partition le même « announce » dans config.toml, avec les adresses de chacun, et réglez la section [gateway] de celui-ci. Ensuite : allod run --standby
-store-joined-new = La partition est neuve et n’a pas encore de clients. Elle pourra servir dès que la partition 0 aura tourné sur cette base. Réglez « announce » et [gateway] dans son config.toml. Ensuite : allod run --standby
 store-restored-ask = Rien n’indique que la partition { $shard } soit revenue en arrière. Si vous continuez, ses clients ne prêteront plus rien avant que votre site ou eux-mêmes le confirment. La base a-t-elle été ramenée à un état antérieur ?
 store-restored = La partition { $shard } repart de ce que la base contient maintenant. Les modifications ultérieures sont perdues.
 store-restored-pause = Vous ne pouvez plus lire ce que prêtent ses clients tant qu’ils ne l’ont pas renvoyé. Ils le font dès que votre site vérifié a la nouvelle clé (allod admin domain), ou que chacun le confirme. Ce qu’ils ont repris reste repris.
@@ -118,7 +115,7 @@ doctor-shard-sampled = seuls { $count } clients ont été vérifiés, car tout v
 doctor-shard-ok = la partition { $shard } est complète, et pas plus ancienne que ce dossier ne l’a vue
 doctor-shards-ok = { $count ->
     [one] la seule qui existe est servie
-   *[other] les { $count } sont servies
+   *[other] les { $count } sont servies, chacune par son propre Allod, que vos programmes doivent appeler séparément
  }
 doctor-shards-unserved = Personne ne sert { $count ->
     [one] la partition { $shards } : ses
@@ -147,14 +144,14 @@ doctor-writer-waits = La base n’a rien confirmé depuis quelques secondes : Al
 
 ## Help.
 
-help-admin-store = Placer le stockage d’une entreprise dans PostgreSQL, pour avoir des Allod en réserve et, à titre expérimental, des partitions
+help-admin-store = Placer le stockage d’une entreprise dans PostgreSQL, pour avoir des Allod en réserve
 help-admin-store-move = Transférer dans PostgreSQL le stockage et les clés de ce dossier à l’arrêt ; vous pouvez interrompre et relancer le transfert
 help-admin-store-move-url-file = Le fichier qui contient l’URL de la base
 help-admin-store-move-secret-file = Un fichier d’au moins 32 octets aléatoires, qui protège les clés à la place d’une phrase de passe
-help-admin-store-join = Créer un dossier qui ne contient que des réglages, pour un Allod en réserve ou une nouvelle partition (expérimental)
+help-admin-store-join = Créer un dossier qui ne contient que des réglages, pour un Allod en réserve ou une nouvelle machine
 help-admin-store-join-url-file = Le fichier qui contient l’URL de la base
 help-admin-store-join-secret-file = Le fichier du secret actuel du stockage
-help-admin-store-join-shard = Le numéro d’une partition, ou « new » pour en ajouter une ; l’usage de plusieurs partitions est expérimental
+help-admin-store-join-shard = La partition à servir, si le stockage en a plusieurs [par défaut : 0]
 help-admin-store-restored = Accepter que la base soit revenue en arrière ; votre site ou les clients de cette partition devront le confirmer
 help-admin-store-restored-yes = Le déclarer bien qu’aucun dossier ne l’ait remarqué
 help-admin-store-secret = Remplacer le secret qui protège la base ; arrêtez d’abord chaque Allod

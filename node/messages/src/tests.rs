@@ -298,10 +298,7 @@ fn a_phone_has_each_message_that_its_screens_or_its_other_messages_name() {
         path.file_stem()
             .is_some_and(|it| it == "computer" || it == "server")
     };
-    let mut named = ids_named(&["page", "phone"], is_of_computers);
-
-    // The shared frame recognises this refusal, which only a company's shards give.
-    named.remove("node-gateway-shard-away");
+    let named = ids_named(&["page", "phone"], is_of_computers);
     for source in Lang::iter().map(phone_source) {
         assert!(fluent::FluentResource::try_new(source.to_owned()).is_ok());
         let has = BTreeSet::from_iter(

@@ -74,7 +74,6 @@ async fn list(context: PageContext) -> PageResult {
     context.screen(Tab::Today, "page-asks-title").show(html! {
         (back_link("/", "page-place-today"))
         (headline("page-asks-title"))
-        (context.one_shard_note("page-shards-asks"))
         (card(content))
         (context.pager(asks.len()))
     })

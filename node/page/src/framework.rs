@@ -34,8 +34,6 @@ mod page_error;
 mod paging;
 pub mod parts;
 mod route;
-mod shard_notes;
-pub mod shards;
 
 use std::sync::{
     Arc, Mutex,
@@ -88,7 +86,6 @@ pub use self::{
     page_error::{PageError, PageResult},
     paging::LINES_PER_PAGE,
     route::{Routes, get},
-    shards::address_on_shard,
 };
 
 /// The page of one home: its client for the node, its host, its features and its caches. Clones

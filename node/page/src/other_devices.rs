@@ -9,8 +9,7 @@ use crate::framework::{PageContext, PageError, list_own_details, parts::*};
 /// The list of devices, to which their pairings lead back.
 pub const DEVICES: &str = "/devices";
 
-/// Loads the devices, for a screen that a company has too. It has none, and its screen may be
-/// another shard's.
+/// Loads the devices, for a screen that a company has too. It has none.
 pub async fn load_devices(context: &PageContext) -> Result<Vec<DeviceJson>, PageError> {
     if context.is_company() {
         Ok(Vec::new())

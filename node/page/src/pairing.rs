@@ -564,7 +564,6 @@ async fn show_stage(context: PageContext, id: String, renamed: FormData) -> Page
             &device_name(&context).await?,
         ),
         Some(PairingState::Paired) if view.device => return Ok(redirect(DEVICES)),
-        // A known customer may be another shard's, where this name means somebody else.
         Some(PairingState::Comparing) if view.returning => {
             render_returning(&context, &id, &view, &returning_name(&context, &view).await)
         }
@@ -703,8 +702,7 @@ fn render_account_choice(view: &PairingJson) -> Html {
         .label_with_title(title, risk)
 }
 
-/// What to call the known customer who has used an invitation. One of another shard keeps the
-/// petname.
+/// What to call the known customer who has used an invitation.
 async fn returning_name(context: &PageContext, view: &PairingJson) -> String {
     match context
         .try_call(allod_api::ShowPeer::new(view.person.as_text()))

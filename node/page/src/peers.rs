@@ -10,7 +10,7 @@ use futures::future::try_join_all;
 use maud::{Html, html};
 
 use crate::framework::{
-    Field, NewsItem, PageContext, PageError, Rank, Routes, address_on_shard, bdi, company_path,
+    Field, NewsItem, PageContext, PageError, Rank, Routes, bdi, company_path,
     customer_names::petname_text, customer_path, overview::has_notable_doubts, parts::*,
     revoke_path,
 };
@@ -167,7 +167,7 @@ pub async fn load_doubt_items(context: &PageContext) -> Result<Vec<NewsItem>, Pa
 
     let mut items = Vec::new();
     for peer in views(context, &doubted).await? {
-        items.extend(doubt_item(context, &peer, None));
+        items.extend(doubt_item(context, &peer));
     }
     for name in paused {
         items.push(pinned_item(
@@ -179,15 +179,15 @@ pub async fn load_doubt_items(context: &PageContext) -> Result<Vec<NewsItem>, Pa
     Ok(items)
 }
 
-/// Returns Today's item for a peer that is in doubt. `shard` is that of a company's customer.
-pub fn doubt_item(context: &PageContext, peer: &PeerJson, shard: Option<u8>) -> Option<NewsItem> {
+/// Returns Today's item for a peer that is in doubt.
+pub fn doubt_item(context: &PageContext, peer: &PeerJson) -> Option<NewsItem> {
     if peer.doubts.is_empty() {
         return None;
     }
 
     let name = &peer.peer;
     let link = if context.is_company() {
-        address_on_shard(shard, &customer_path(&peer.id))
+        customer_path(&peer.id)
     } else {
         company_path(name)
     };
@@ -198,8 +198,7 @@ pub fn doubt_item(context: &PageContext, peer: &PeerJson, shard: Option<u8>) -> 
         item.icon(Icon::Clock)
     };
     Some(if peer.open_claim().is_some() {
-        let sheet = address_on_shard(shard, &claims::claim_path(peer));
-        item.action(sheet, "label-review")
+        item.action(claims::claim_path(peer), "label-review")
     } else {
         item
     })

@@ -9,7 +9,6 @@ pub(crate) mod auth;
 mod demo_shop;
 pub(crate) mod first_visit;
 mod notifications;
-mod shards;
 mod staff;
 mod upload;
 
@@ -18,7 +17,7 @@ use std::{
     io,
     net::{Ipv4Addr, Ipv6Addr, SocketAddr},
     path::{Path, PathBuf},
-    sync::{Arc, Mutex, MutexGuard, OnceLock},
+    sync::{Arc, Mutex, MutexGuard},
     time::Duration,
 };
 
@@ -67,7 +66,6 @@ pub(crate) use self::upload::Upload;
 pub use self::{
     demo_shop::{DemoShop, DemoShopSetup},
     first_visit::FirstVisit,
-    shards::Shards,
 };
 use crate::framework::{Features, Host, Page, Visit, locked, random_token};
 
@@ -137,8 +135,6 @@ struct Server {
     /// for all of them.
     requests_in_flight: RwLock<()>,
     first_visit: FirstVisit,
-    /// The company's shards. It is set only for a node on PostgreSQL.
-    shards: OnceLock<Box<dyn Shards>>,
 }
 
 impl Server {
@@ -215,15 +211,6 @@ impl Host for Server {
         self.auth.demo_ticket().is_some()
     }
 
-    fn shard_numbers_if_several(&self) -> Option<(u8, Vec<u8>)> {
-        let (own, all) = self.shards.get()?.numbers()?;
-        if all.len() == 1 {
-            None
-        } else {
-            Some((own, all))
-        }
-    }
-
     fn scan_qr_code(&self, picture: Bytes) -> BoxFuture<'static, Result<Option<String>, Stopped>> {
         let task = spawn_blocking(move || qr::scan(&picture));
         Box::pin(async {
@@ -271,7 +258,6 @@ impl Page {
             listener_tasks: AsyncMutex::new(JoinSet::new()),
             requests_in_flight: RwLock::default(),
             first_visit,
-            shards: OnceLock::new(),
         };
         Self::new(COMPUTER, Box::new(server), features)
     }
@@ -281,11 +267,6 @@ impl Page {
         self.auth().gate.get_or_init(|| gate);
         self.auth().lease.get_or_init(|| lease);
         self.client().attach(direct);
-    }
-
-    /// Registers the company's shards, of which this page's node is one.
-    pub fn set_shards(&self, shards: impl Shards + 'static) {
-        self.server().shards.get_or_init(|| Box::new(shards));
     }
 
     /// Saves `page.toml`. The home must exist.
@@ -523,20 +504,13 @@ async fn serve_connection(stream: TcpStream, router: Router) {
 
 /// Builds the router of the local port: all screens and the sign-in link, behind access control.
 fn router(page: Page) -> Router {
-    let screens = page
-        .router()
+    page.router()
         .route(
             "/in/{ticket}",
             axum::routing::get(auth::sign_in_with_ticket).with_state(page.clone()),
         )
         .layer(middleware::from_fn_with_state(page.clone(), auth::guard))
-        .layer(middleware::from_fn_with_state(page.clone(), track_request));
-
-    if page.server().shards.get().is_some() {
-        shards::with_shard_prefixes(screens, page)
-    } else {
-        screens
-    }
+        .layer(middleware::from_fn_with_state(page.clone(), track_request))
 }
 
 /// Counts a request as in flight until it has its response, and sets its locale.

@@ -161,7 +161,7 @@ async fn threads_screen(context: PageContext) -> PageResult {
             threads.iter().map(|thread| thread_row(thread, &names)),
         ))
         .footer(render_older_link(HERE, next.as_deref()));
-    if threads.is_empty() && context.have_all_shards_answered() {
+    if threads.is_empty() {
         let companies = secondary_button_to("/companies", "page-place-companies");
         list = list.part(empty_state(Icon::Message, "threads-lead", companies));
     }

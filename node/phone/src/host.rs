@@ -262,10 +262,6 @@ impl Host for App {
         false
     }
 
-    fn shard_numbers_if_several(&self) -> Option<(u8, Vec<u8>)> {
-        None
-    }
-
     fn scan_qr_code(&self, picture: Bytes) -> BoxFuture<'static, Result<Option<String>, Stopped>> {
         let scanned = browser::scan(&picture);
         Box::pin(async { Ok(scanned.await) })

@@ -3,7 +3,7 @@
 //! PostgreSQL replicates and elects its leader. This module only decides which node writes a shard:
 //!
 //! ```text
-//! Database ─ makes the schema and the shards, and holds the rows that all shards share
+//! Database ─ makes the schema and the shards
 //! Shard ──── watches one shard, takes it over, and holds its lease
 //!  └ PostgresStore ─ the shard's rows, through a cache
 //! ```
@@ -35,15 +35,12 @@ mod upgrade;
 
 pub use self::{
     connection::{Connection, Warnings},
-    database::{
-        COMPANY_PAGE_ROWS, CompanyRow, Database, DatabaseError, Replicas, ShardNotice, ShardRow,
-        ShardState,
-    },
+    database::{Database, DatabaseError, Replicas, ShardNotice, ShardRow, ShardState},
     fault::Fault,
     marks::{MARKS_FILE, read_marks},
     rows::PostgresStore,
     schema::COMMIT,
     secret::{SECRET_MIN_BYTES, Secret},
-    shard::{CURRENT_FOR, CompanyPoll, LeaseTiming, Member, Shard, StatementCounts, WatchOutcome},
+    shard::{LeaseTiming, Member, Shard, StatementCounts, WatchOutcome},
     target::{BadUrl, DatabaseTarget},
 };

@@ -16,8 +16,8 @@ use allod_crypto::Vault;
 use allod_protocol::{model::target::IS_PHONE_BUILD, step::store::StoreResult};
 
 use crate::{
-    Format, SharedItem, Step, UpgradeError,
-    fields::{Case, Id, NewRow, OldRow, unreadable},
+    Format, Step, UpgradeError,
+    fields::{Case, Id, NewRow, unreadable},
     rows::Rows,
 };
 
@@ -31,7 +31,6 @@ pub(crate) const STEP: Step = Step {
     },
     rows: convert_home,
     settings: convert_settings,
-    shared_item: convert_shared_item,
     relay_sql: include_str!("from_2/relay.sql"),
 };
 
@@ -139,29 +138,4 @@ fn convert_settings(text: &str) -> String {
         };
     }
     converted
-}
-
-fn convert_shared_item(rows: &mut Rows<'_>, item: SharedItem) -> Result<SharedItem, UpgradeError> {
-    let (name, value) = item;
-    let kind = name.split_once('/').map_or("", |(kind, _)| kind);
-    let new_name = singletons::renamed_item(&name).unwrap_or(name.clone());
-    // An item that was removed is empty.
-    if IS_PHONE_BUILD
-        || value.is_empty()
-        || !["code", "markets", "mirror", "system"].contains(&kind)
-    {
-        return Ok((new_name, value));
-    }
-
-    let old = OldRow::new(&value)?;
-    let (new_name, new) = match kind {
-        "code" => {
-            let (id, row) = codes::convert_code(rows, &old)?;
-            (codes::item_name(id), row)
-        }
-        "markets" => (new_name, secrets::shared_relays(&old)?),
-        "mirror" => (new_name, secrets::mirror_setting(rows, &old)?),
-        _ => (new_name, secrets::shared_system(&old)?),
-    };
-    Ok((new_name, new.into_bytes()))
 }

@@ -14,7 +14,6 @@ pub(crate) const STEP: Step = Step {
     },
     rows: |_| Ok(()),
     settings: convert_settings,
-    shared_item: |_, item| Ok(item),
     relay_sql: RELAY_SQL,
 };
 

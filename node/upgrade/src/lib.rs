@@ -14,7 +14,7 @@ mod tests;
 
 use std::collections::BTreeSet;
 
-use allod_crypto::{CryptoRng, Vault, Zeroizing};
+use allod_crypto::{CryptoRng, Vault};
 use allod_protocol::{
     back_office::mirror::DatabaseName,
     model::time::Now,
@@ -61,7 +61,6 @@ pub struct Step {
     pub from: Format,
     rows: fn(&mut Rows<'_>) -> Result<(), UpgradeError>,
     settings: fn(&str) -> String,
-    shared_item: fn(&mut Rows<'_>, SharedItem) -> Result<SharedItem, UpgradeError>,
     relay_sql: &'static str,
 }
 
@@ -84,9 +83,6 @@ pub enum UpgradeError {
     #[error("the store has rows of an earlier format")]
     Older,
 }
-
-/// The name and the value of an item that a company's shards share.
-pub type SharedItem = (String, Zeroizing<Vec<u8>>);
 
 /// What a step needs beside the stored rows.
 pub struct Context<'a> {
@@ -201,20 +197,5 @@ impl Upgrade {
         let (writes, _) = tx.finish();
         batch.append(writes);
         Ok(batch)
-    }
-
-    /// Converts an item that a company's shards share. Any shard's vault serves.
-    ///
-    /// # Errors
-    /// If the item can't be read in its format.
-    pub fn shared_item(
-        self,
-        mut item: SharedItem,
-        context: &mut Context<'_>,
-    ) -> Result<SharedItem, UpgradeError> {
-        for step in self.steps {
-            item = (step.shared_item)(&mut Rows::new(&rows::NoRows, context, false), item)?;
-        }
-        Ok(item)
     }
 }

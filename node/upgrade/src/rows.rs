@@ -6,7 +6,7 @@ use allod_crypto::{CryptoRng, KeyedHmac, Vault};
 use allod_protocol::{
     back_office::mirror::DatabaseName,
     step::{
-        store::{Batch, Row, StoreFault, StoreResult, View},
+        store::{Batch, StoreFault, StoreResult, View},
         table::Table,
         tx::{open_row, seal_row},
     },
@@ -194,18 +194,5 @@ impl<'a> Rows<'a> {
     /// The blinded form of a name, as keys hold it. `label` says what it names.
     pub(crate) fn tag(&self, label: &str, name: &[u8]) -> Id {
         KeyedHmac::new(self.vault.index_key()).hmac16(&[label.as_bytes(), &[0], name])
-    }
-}
-
-/// A store without rows.
-pub(crate) struct NoRows;
-
-impl View for NoRows {
-    fn get(&self, _: &[u8]) -> StoreResult<Option<Vec<u8>>> {
-        Ok(None)
-    }
-
-    fn scan(&self, _: &[u8], _: Option<&[u8]>, _: usize) -> StoreResult<Vec<Row>> {
-        Ok(Vec::new())
     }
 }

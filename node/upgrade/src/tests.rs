@@ -8,6 +8,7 @@ use allod_protocol::{
     model::time::Timestamp,
     step::{
         job::ResealStage,
+        store::{Row, StoreResult, View},
         table::Key,
         task::Task,
         tx::{open_row, seal_row},
@@ -19,7 +20,6 @@ use super::*;
 use crate::{
     fields::NewRow,
     report::{ListLosses, Loss},
-    rows::NoRows,
 };
 
 const DAY_MS: u64 = 86_400_000;
@@ -28,6 +28,19 @@ fn day(number: u64) -> Now {
     Now {
         wall: Timestamp::from_millis(number * DAY_MS),
         running: Duration::ZERO,
+    }
+}
+
+/// A store without rows.
+struct NoRows;
+
+impl View for NoRows {
+    fn get(&self, _: &[u8]) -> StoreResult<Option<Vec<u8>>> {
+        Ok(None)
+    }
+
+    fn scan(&self, _: &[u8], _: Option<&[u8]>, _: usize) -> StoreResult<Vec<Row>> {
+        Ok(Vec::new())
     }
 }
 

@@ -13,7 +13,6 @@ use crate::{
     },
     peer::{subject, unreviewed::Unreviewed},
     step::{
-        shared::{self, SharedKind, UNREADABLE},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -21,8 +20,7 @@ use crate::{
     },
 };
 
-/// Most keys of one company, unless two shards add the last one at once. Listing and removing read
-/// them all.
+/// Most keys of one company. Listing and removing read them all.
 const KEYS_MAX: usize = 256;
 /// A key's last use is written at most this often, so that a call costs no commit.
 const LAST_USE_WRITE_INTERVAL: Duration = Duration::from_secs(600);
@@ -190,7 +188,6 @@ impl ApiKey {
         self.scopes.sort();
         self.scopes.dedup();
         tx.put(&Key::api_key(hash.0), &self);
-        SHARED.note_changed(tx, &shared_id(&Key::api_key(hash.0)));
         Ok(self)
     }
 }
@@ -207,85 +204,13 @@ pub(crate) fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<ApiKey>> {
     Ok(keys)
 }
 
-/// Deletes an API key's row, and queues the deletion for the company's other shards.
-fn remove(tx: &mut Tx<'_>, row_key: &Key) {
-    tx.delete(row_key);
-    SHARED.note_changed(tx, &shared_id(row_key));
-}
-
-/// All shards of a company have the same keys, each with its own last use.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "key",
-    rank: 20,
-    ids: |tx| {
-        Ok(load_rows(tx)?
-            .iter()
-            .map(|(row_key, _)| shared_id(row_key))
-            .collect())
-    },
-    read: read_shared,
-    adopt,
-};
-
-/// Encodes a key for the other shards, without its last use.
-fn read_shared(tx: &Tx<'_>, id: &str) -> StoreResult<Option<Vec<u8>>> {
-    let Some(row_key) = parse_shared_id(id) else {
-        return Ok(None);
-    };
-    let Some(mut key) = tx.get::<ApiKey>(&row_key)? else {
-        return Ok(None);
-    };
-    key.last_use = None;
-    Ok(Some(key.encode()))
-}
-
-/// Returns the id by which shards refer to an API key: the hash of its secret, in hexadecimal. That
-/// is the row's key without its first byte, which names the table.
-fn shared_id(row_key: &Key) -> String {
-    row_key.as_bytes()[1..]
-        .iter()
-        .map(|byte| format!("{byte:02x}"))
-        .collect()
-}
-
-/// Converts a hexadecimal id from [`shared_id`] back into the key of an API key's row. Returns
-/// `None` if the id is malformed.
-fn parse_shared_id(id: &str) -> Option<Key> {
-    let half = |digits| u128::from_str_radix(digits, 16).ok().map(u128::to_be_bytes);
-    let (first, second) = id.split_at_checked(32)?;
-    Some(
-        Key::table(Table::ApiKeys)
-            .join(&half(first)?)
-            .join(&half(second)?),
-    )
-}
-
-/// Stores the API key that another shard has sent, or deletes it if `bytes` is `None`.
-fn adopt(tx: &mut Tx<'_>, id: &str, bytes: Option<&[u8]>) -> StepResult<()> {
-    let row_key = parse_shared_id(id).ok_or(UNREADABLE)?;
-    let Some(key) = bytes.map(shared::decode::<ApiKey>).transpose()? else {
-        tx.delete(&row_key);
-        return Ok(());
-    };
-
-    // The key's system was removed while another shard created the key.
-    if let Some(name) = &key.system
-        && !tx.has(&Key::system(tx.petname_tag(name)))?
-    {
-        return Err(Refusal::NoSystem { name: name.clone() }.into());
-    }
-
-    tx.put(&row_key, &key);
-    Ok(())
-}
-
 /// Deletes all API keys that belong to the system with this name.
 pub(crate) fn remove_keys_of_system(tx: &mut Tx<'_>, system: &str) -> StoreResult<()> {
     for (row_key, _) in load_rows(tx)?
         .iter()
         .filter(|(_, key)| key.system.as_deref() == Some(system))
     {
-        remove(tx, row_key);
+        tx.delete(row_key);
     }
     Ok(())
 }
@@ -335,7 +260,7 @@ impl Task for RemoveKey {
         }
 
         let (row_key, key) = matches.pop().ok_or(Refusal::NoKey { name })?;
-        remove(tx, &row_key);
+        tx.delete(&row_key);
         Ok(key)
     }
 }

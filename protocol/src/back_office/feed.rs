@@ -5,7 +5,7 @@
 //! keeps a [`Cursor`], fetches the people after it, and makes its copy equal. [`super::systems`]
 //! holds back the confirmation of a purge until that has happened.
 
-pub mod positions;
+pub mod cursor_text;
 
 use std::{fmt, str::FromStr};
 

@@ -22,8 +22,8 @@ use crate::{
 
 /// How long a call is remembered.
 const RETENTION: Duration = Duration::from_secs(86_400);
-/// The storage quota for one key's calls on one shard. It holds half a million calls, and no key
-/// can use up another's.
+/// The storage quota for one key's calls. It holds half a million calls, and no key can use up
+/// another's.
 const KEY_MAX_BYTES: u64 = 256 << 20;
 /// The size of a call without its answer, including its key in the expiry index.
 const ROW_BYTES: u64 = 256;

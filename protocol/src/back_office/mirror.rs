@@ -4,10 +4,6 @@
 //! it, so the settings never exist without the system that delays purges. The node does the
 //! writing.
 //!
-//! A company's shards share one [`Setting`]. A shard that learns of a new one stays with its old
-//! database, and delays purges, until its node has deleted its rows from that database and calls
-//! [`FollowSetting`].
-//!
 //! The database's URL is an outside secret. A restored home therefore leaves the database alone,
 //! which another home may still be filling, until its owner gives the URL again. The system stays,
 //! so no purge is confirmed meanwhile.
@@ -25,11 +21,10 @@ use crate::{
         codec::Coded,
         id::{self, RelationshipId},
         refusal::Refusal,
-        time::Timestamp,
     },
     step::{
-        outside_secrets::{SecretKind, SecretSlot, SlotContent},
-        shared::{self, SharedKind},
+        outside_secrets::{SecretKind, SecretSlot},
+        shard,
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -74,12 +69,12 @@ pub struct Progress {
     pub is_filled: bool,
 }
 
-/// This shard's database and progress.
+/// The mirror's database and progress.
 #[derive(Debug, Serialize, Deserialize)]
 struct MirrorRow {
     database: DatabaseName,
     progress: Option<Progress>,
-    /// Whether another shard has changed the [`Setting`] since.
+    /// It is only part of the row's layout.
     is_outdated: bool,
 }
 
@@ -104,124 +99,12 @@ fn url_slot() -> SecretSlot {
     SecretSlot::new(SecretKind::Mirror, "")
 }
 
-/// A company's latest configuration of its mirror. It includes the URL, so it is an outside secret.
-#[derive(Clone, Debug, Serialize, Deserialize)]
-pub struct Setting {
-    /// `None` if the mirror was removed.
-    pub database: Option<DatabaseName>,
-    url: Option<SlotContent>,
-    /// Whether the copies in a former database that can't be emptied were declared gone.
-    pub old_copies_are_gone: bool,
-    /// When it was made. This tells settings apart, since setting the same database again refills
-    /// it.
-    pub at: Timestamp,
-}
-
-impl Coded for Setting {}
-
-impl Setting {
-    fn slot() -> SecretSlot {
-        SecretSlot::new(SecretKind::MirrorSetting, "")
-    }
-
-    /// Loads the setting. A home that set its mirror before it became a shard has none stored, and
-    /// neither has a restored one, so it is derived from the mirror's row.
-    fn load(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
-        if let Some(setting) = Self::slot().load_parts(tx)? {
-            return Ok(Some(setting));
-        }
-        let Some(stored) = tx.get::<MirrorRow>(&MirrorRow::key())? else {
-            return Ok(None);
-        };
-        Ok(Some(Self {
-            database: Some(stored.database),
-            url: url_slot().load(tx)?,
-            old_copies_are_gone: false,
-            at: Timestamp::default(),
-        }))
-    }
-
-    /// Applies this setting of the mirror to our home, and queues it for the company's other shards
-    /// if there are any.
-    fn share_and_apply(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if shared::load_shard(tx)?.is_some() {
-            Self::slot().save_parts(tx, &self)?;
-            SHARED.note_changed(tx, "");
-        }
-        self.apply(tx)
-    }
-
-    /// Switches the mirror to this setting's database, which is then filled from the start, or
-    /// removes the mirror if the setting has none. The former database's URL is made unreadable.
-    /// The node must have emptied that database before.
-    fn apply(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let had_mirror = tx.has(&MirrorRow::key())?;
-        url_slot().replace(tx, self.url)?;
-
-        let Some(database) = self.database else {
-            if had_mirror {
-                tx.delete(&MirrorRow::key());
-                RemoveSystem(MIRROR.to_owned()).remove(tx)?;
-            }
-            return Ok(());
-        };
-
-        let row = MirrorRow {
-            database,
-            progress: None,
-            is_outdated: false,
-        };
-        tx.put(&MirrorRow::key(), &row);
-
-        if !had_mirror {
-            AddSystem {
-                name: MIRROR.to_owned(),
-                answers_rights: false,
-                webhook: None,
-            }
-            .insert(tx)?;
-        }
-        ResetProgress(MIRROR.to_owned()).run(tx)
-    }
-}
-
-/// The setting as the one item that shards share, with an empty id.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "mirror",
-    rank: 40,
-    ids: |tx| Ok(Setting::load(tx)?.iter().map(|_| String::new()).collect()),
-    read: |tx, _| Ok(Setting::load(tx)?.map(|setting| setting.encode())),
-    adopt,
-};
-
-/// Stores the mirror's setting that another shard has sent. It applies at once only if this shard
-/// has no database to empty first.
-fn adopt(tx: &mut Tx<'_>, _: &str, bytes: Option<&[u8]>) -> StepResult<()> {
-    let setting: Setting = shared::decode(bytes.unwrap_or_default())?;
-    Setting::slot().save_parts(tx, &setting)?;
-    let Some(mut stored) = tx.get::<MirrorRow>(&MirrorRow::key())? else {
-        return setting.apply(tx);
-    };
-
-    stored.is_outdated = true;
-    tx.put(&MirrorRow::key(), &stored);
-    Ok(())
-}
-
-/// Applies the [`Setting`] that was made at this time, if it is still the latest. The caller must
-/// have emptied any other database before.
-#[derive(Debug)]
-pub struct FollowSetting(pub Timestamp);
-
-impl Task for FollowSetting {
-    type Output = ();
-    const MAY_USE_RESERVE: bool = true;
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        match Setting::load(tx)? {
-            Some(setting) if setting.at == self.0 => setting.apply(tx),
-            _ => Ok(()),
-        }
+/// Stores or removes the database's URL, and makes the former one unreadable.
+fn replace_url(tx: &mut Tx<'_>, url: Option<&DatabaseUrl>) -> StoreResult<()> {
+    SecretSlot::new(SecretKind::MirrorSetting, "").shred(tx)?;
+    match url {
+        Some(url) => url_slot().save_text(tx, &url.0),
+        None => url_slot().shred(tx),
     }
 }
 
@@ -244,16 +127,14 @@ pub struct MirrorView {
     pub progress: Option<Progress>,
     /// The people whose rows could not be brought up to date.
     pub except: Vec<RelationshipId>,
-    /// What another shard has set since, which this one has to follow.
-    pub next: Option<Setting>,
 }
 
 impl Task for ReadMirror {
     type Output = MirrorView;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<MirrorView> {
-        let shard_suffix = match shared::load_shard(tx)? {
-            Some(shard) if shard > 0 => format!("-{shard}"),
+        let shard_suffix = match shard::load_number(tx)? {
+            Some(number) if number > 0 => format!("-{number}"),
             _ => String::new(),
         };
         let head = FeedHead::load_for_company(tx)?;
@@ -266,18 +147,12 @@ impl Task for ReadMirror {
                 url: None,
                 progress: None,
                 except: Vec::new(),
-                next: None,
             });
         };
 
         let progress = stored
             .progress
             .filter(|progress| head.has_issued(progress.cursor));
-        let next = if stored.is_outdated {
-            Setting::load(tx)?
-        } else {
-            None
-        };
         let except = System::load(tx, MIRROR)?.except;
         let url = url_slot().load_text(tx)?;
         Ok(MirrorView {
@@ -286,7 +161,6 @@ impl Task for ReadMirror {
             url: url.map(|url| DatabaseUrl(url.as_str().to_owned())),
             progress,
             except,
-            next,
         })
     }
 }
@@ -299,8 +173,6 @@ pub struct SetMirror {
     pub database: DatabaseName,
     /// Its URL.
     pub url: DatabaseUrl,
-    /// See [`Setting::old_copies_are_gone`].
-    pub old_copies_are_gone: bool,
 }
 
 impl Task for SetMirror {
@@ -310,23 +182,28 @@ impl Task for SetMirror {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         if !tx.has(&MirrorRow::key())? {
             System::require_capacity(tx)?;
+            let system = AddSystem {
+                name: MIRROR.to_owned(),
+                answers_rights: false,
+                webhook: None,
+            };
+            system.insert(tx)?;
         }
-        Setting {
-            database: Some(self.database),
-            url: Some(SlotContent::from_text(&self.url.0)),
-            old_copies_are_gone: self.old_copies_are_gone,
-            at: tx.wall(),
-        }
-        .share_and_apply(tx)
+
+        replace_url(tx, Some(&self.url))?;
+        let row = MirrorRow {
+            database: self.database,
+            progress: None,
+            is_outdated: false,
+        };
+        tx.put(&MirrorRow::key(), &row);
+        ResetProgress(MIRROR.to_owned()).run(tx)
     }
 }
 
 /// Removes the mirror and shreds its URL, which declares that its copies are gone.
 #[derive(Debug)]
-pub struct RemoveMirror {
-    /// See [`Setting::old_copies_are_gone`].
-    pub old_copies_are_gone: bool,
-}
+pub struct RemoveMirror;
 
 impl Task for RemoveMirror {
     type Output = ();
@@ -334,13 +211,9 @@ impl Task for RemoveMirror {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         MirrorRow::require_exists(tx)?;
-        Setting {
-            database: None,
-            url: None,
-            old_copies_are_gone: self.old_copies_are_gone,
-            at: tx.wall(),
-        }
-        .share_and_apply(tx)
+        replace_url(tx, None)?;
+        tx.delete(&MirrorRow::key());
+        RemoveSystem(MIRROR.to_owned()).remove(tx)
     }
 }
 

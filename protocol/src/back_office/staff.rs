@@ -21,7 +21,6 @@ use crate::{
     peer::{subject, unreviewed::Unreviewed},
     record,
     step::{
-        shared::{self, SharedKind, UNREADABLE},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -121,7 +120,8 @@ impl Login {
         }
     }
 
-    /// The logins of this name, in any capitals. There are two only if two shards added it at once.
+    /// The logins of this name, in any capitals. Two shards of an earlier version may both have added
+    /// one.
     fn find_by_name(tx: &Tx<'_>, name: &str) -> StepResult<Vec<Self>> {
         subject::require_company(tx)?;
         let name = name.trim().to_lowercase();
@@ -195,33 +195,6 @@ impl Task for CheckAccounts {
     }
 }
 
-/// All shards of a company have the same logins.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "login",
-    rank: 21,
-    ids: |tx| {
-        Ok(Login::load_all(tx)?
-            .iter()
-            .map(|login| login.id.to_full_string())
-            .collect())
-    },
-    read: |tx, id| {
-        let Some(id) = LoginId::parse(id) else {
-            return Ok(None);
-        };
-        let login = tx.get::<Login>(&Key::login(id.into()))?;
-        Ok(login.map(|login| login.encode()))
-    },
-    adopt: |tx, id, bytes| {
-        let key = Key::login(LoginId::parse(id).ok_or(UNREADABLE)?.into());
-        match bytes.map(shared::decode::<Login>).transpose()? {
-            Some(login) => tx.put(&key, &login),
-            None => tx.delete(&key),
-        }
-        Ok(())
-    },
-};
-
 /// Lists the logins by name. The flag beside each says whether it waits for the review after a
 /// restore.
 #[derive(Debug)]
@@ -287,7 +260,6 @@ impl Task for AddLogin {
             password: self.password,
         };
         tx.put(&Key::login(login.id.into()), &login);
-        SHARED.note_changed(tx, &login.id.to_full_string());
         Ok(login)
     }
 }
@@ -304,7 +276,6 @@ impl Task for RemoveLogin {
         let mut logins = Login::find_by_name(tx, &self.0)?;
         for login in &logins {
             tx.delete(&Key::login(login.id.into()));
-            SHARED.note_changed(tx, &login.id.to_full_string());
         }
         Ok(logins.pop().ok_or_else(|| Refusal::NoLogin {
             name: self.0.chars().take(NAME_MAX_BYTES).collect(),

@@ -24,8 +24,7 @@ use crate::{
     peer::{subject, unreviewed::Unreviewed},
     step::{
         job::Job,
-        outside_secrets::{SecretKind, SecretSlot, SlotContent},
-        shared::{self, SharedKind},
+        outside_secrets::{SecretKind, SecretSlot},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -59,15 +58,6 @@ pub struct System {
 }
 
 impl Coded for System {}
-
-/// A system as a company's shards share it.
-#[derive(Serialize, Deserialize)]
-struct SharedSystem {
-    system: System,
-    webhook: Option<SlotContent>,
-}
-
-impl Coded for SharedSystem {}
 
 /// A secret that signs beside its successor, while the system changes over.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -178,8 +168,7 @@ impl System {
         Ok(position <= self.confirmed_through && !self.except.contains(&person))
     }
 
-    /// Refuses unless this is a company's home with room for one more system. Two shards may still
-    /// add the last one at once.
+    /// Refuses unless this is a company's home with room for one more system.
     pub(super) fn require_capacity(tx: &Tx<'_>) -> StepResult<()> {
         subject::require_company(tx)?;
         if Self::load_all(tx)?.len() >= SYSTEMS_MAX {
@@ -210,57 +199,6 @@ fn key(tx: &Tx<'_>, name: &str) -> Key {
 
 fn webhook_slot(system: &str) -> SecretSlot {
     SecretSlot::new(SecretKind::Webhook, system)
-}
-
-/// All shards of a company have the same systems, each with its own progress. The mirror is an item
-/// of its own.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "system",
-    rank: 10,
-    ids: |tx| {
-        Ok(System::load_all(tx)?
-            .into_iter()
-            .map(|system| system.name)
-            .filter(|name| name != MIRROR)
-            .collect())
-    },
-    read: |tx, name| {
-        let Some(mut system) = tx.get::<System>(&key(tx, name))? else {
-            return Ok(None);
-        };
-        system.confirmed_through = 0;
-        system.except.clear();
-        let webhook = webhook_slot(name).load(tx)?;
-        Ok(Some(SharedSystem { system, webhook }.encode()))
-    },
-    adopt,
-};
-
-/// Stores the system that another shard has sent, or removes it if `bytes` is `None`. This shard's
-/// own progress is retained if it is the same system, which the time of its creation shows.
-fn adopt(tx: &mut Tx<'_>, name: &str, bytes: Option<&[u8]>) -> StepResult<()> {
-    let local = tx.get::<System>(&key(tx, name))?;
-    let (remote, webhook) = match bytes.map(shared::decode).transpose()? {
-        Some(SharedSystem { system, webhook }) => (Some(system), webhook),
-        None => (None, None),
-    };
-    match (local, remote) {
-        (Some(local), Some(mut remote)) if local.since == remote.since => {
-            remote.confirmed_through = local.confirmed_through;
-            remote.except = local.except;
-            remote.save(tx);
-        }
-        // Another system of the same name has confirmed nothing.
-        (local, remote) => {
-            if local.is_some() {
-                RemoveSystem(name.to_owned()).remove(tx)?;
-            }
-            if let Some(remote) = remote {
-                remote.save(tx);
-            }
-        }
-    }
-    Ok(webhook_slot(name).replace(tx, webhook)?)
 }
 
 /// Refuses the name of the built-in mirror. Only the tasks of `mirror` may add that system, confirm
@@ -351,7 +289,6 @@ impl Task for AddSystem {
             return Err(Refusal::SystemNameTaken { name: self.name }.into());
         }
 
-        SHARED.note_changed(tx, name);
         Ok(self.insert(tx)?)
     }
 }
@@ -407,13 +344,12 @@ impl Task for RemoveSystem {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         reject_mirror(&self.0)?;
-        SHARED.note_changed(tx, &self.0);
         self.remove(tx)
     }
 }
 
 impl RemoveSystem {
-    /// Removes the system, even if it is the mirror, without notifying other shards.
+    /// Removes the system, even if it is the mirror.
     pub(super) fn remove(self, tx: &mut Tx<'_>) -> StepResult<()> {
         System::require_exists(tx, &self.0)?;
         tx.delete(&key(tx, &self.0));
@@ -692,7 +628,6 @@ impl Task for ChangeWebhook {
     fn run(self, tx: &mut Tx<'_>) -> StepResult<SecretChange> {
         reject_mirror(&self.system)?;
         System::require_exists(tx, &self.system)?;
-        SHARED.note_changed(tx, &self.system);
 
         let Some(mut target) = WebhookTarget::load(tx, &self.system)? else {
             let Some(url) = self.url else {
@@ -741,7 +676,6 @@ impl Task for EndWebhook {
             let target = WebhookTarget::load(tx, &system.name)?;
             if target.is_some_and(|target| target.webhook.id() == self.0) {
                 webhook_slot(&system.name).shred(tx)?;
-                SHARED.note_changed(tx, &system.name);
             }
         }
         Ok(())

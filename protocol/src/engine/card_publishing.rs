@@ -31,6 +31,7 @@ use crate::{
     },
     step::{
         effect::{Destination, Effect, RelayAction, Urgency},
+        shard,
         store::StoreResult,
         tx::{StepResult, Tx},
     },
@@ -113,8 +114,15 @@ impl EngineState {
 
         self.withdraw_lost_cards(tx)?;
 
-        let codes = CodeRow::load_published(tx)?;
-        if codes.is_empty() && Prekeys::load(tx)?.is_empty() {
+        // A later shard only replaces the cards that it has filed. If it went on, its filings would
+        // outrank those of shard 0 while that is down, and its withdrawals too.
+        let prekeys = Prekeys::load(tx)?;
+        let codes = if shard::is_later(tx)? && !prekeys.may_be_served(tx.wall()) {
+            Vec::new()
+        } else {
+            CodeRow::load_published(tx)?
+        };
+        if codes.is_empty() && prekeys.is_empty() {
             return Ok(());
         }
 

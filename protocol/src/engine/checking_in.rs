@@ -22,6 +22,7 @@ use crate::{
     },
     step::{
         command::{CheckIn, OwnCheckInView},
+        shard,
         tx::{StepError, StepResult, Tx},
     },
     wire::extras::Automatic,
@@ -104,12 +105,13 @@ impl EngineState {
 
     /// Makes a paired relationship with the company of a code's card.
     fn connect_by_card(&mut self, tx: &mut Tx<'_>, seen: &SeenCard) -> StepResult<Relationship> {
+        shard::require_first(tx)?;
         let (Scanned::Code(code), Some(entrance)) = (&seen.scanned, &seen.card.body.entrance)
         else {
             return Err(Refusal::WordsNeeded {}.into());
         };
         // This scan has led to a relationship before, which has ended since.
-        let id = seen.new_person(tx)?;
+        let id = seen.new_person(tx);
         if let Some(peer) = Relationship::find(tx, id)? {
             return Err(Refusal::CheckInFailed { peer: peer.petname }.into());
         }

@@ -27,15 +27,13 @@ use crate::{
     peer::{
         case::Case,
         incarnation, log, naming,
-        pairing::returning::Returning,
         relationship::{Freeze, Relationship},
     },
     record,
     sharing::{
         agent,
         agreement::is_built_in,
-        ask,
-        ask::Ask,
+        ask::{self, Ask},
         delivery, gift, give_back,
         grant::{Grant, GrantTerms},
         grant_history,
@@ -44,10 +42,10 @@ use crate::{
         terms::{AgreementId, choice::agreement_for},
     },
     step::{
-        command,
         command::{
-            AnyCommand, AnyOutput, Command, DeliveryObstacle, EventKind, FieldView, GrantView,
-            GrantedView, ImportPage, Lending, Listing, Mode, NodeKind, PeerState, PeerView, Ticket,
+            self, AnyCommand, AnyOutput, Command, DeliveryObstacle, EventKind, FieldView,
+            GrantView, GrantedView, ImportPage, Lending, Listing, Mode, NodeKind, PeerState,
+            PeerView, Ticket,
         },
         store::StoreResult,
         task::AnyTask,
@@ -122,7 +120,6 @@ impl EngineState {
             | AnyCommand::AddCode { .. }
             | AnyCommand::AddCheckoutCode { .. }
             | AnyCommand::Codes { .. }
-            | AnyCommand::ClaimInvitation { .. }
             | AnyCommand::Invitations { .. }
             | AnyCommand::CancelInvitations { .. }
             | AnyCommand::Ask { .. }
@@ -164,10 +161,6 @@ impl EngineState {
             }
             AnyCommand::Ending(grants, command) => {
                 return self.run_and_end_grants(tx, ticket, *command, &grants);
-            }
-            AnyCommand::RecordingChanges(changed, command) => {
-                tx.changed_names = Some(changed);
-                return self.run_command(tx, ticket, *command);
             }
             // Only a `Host` runs assistants, and it handles these commands itself.
             AnyCommand::AddAgent { .. } | AnyCommand::AsAgent(..) => {
@@ -266,19 +259,6 @@ impl EngineState {
                     account,
                 };
                 command::CheckIn::box_output(self.check_in(tx, tap)?)
-            }
-            AnyCommand::ClaimInvitation {
-                id,
-                person,
-                peer,
-                words,
-            } => {
-                let customer = Returning {
-                    person,
-                    petname: peer,
-                    words,
-                };
-                command::ClaimInvitation::box_output(self.pairings.claim(tx, id, customer)?)
             }
             AnyCommand::Moved { text, peer } => {
                 return self.search_moved_peer(tx, ticket, &text, &peer);

@@ -417,11 +417,6 @@ impl Ours {
             .map(|(output, _)| output))
     }
 
-    /// Makes our node draw other random bytes than the nodes that were created like it.
-    pub fn draws_apart(&mut self) {
-        self.rng.0 += 1 << 32;
-    }
-
     /// Restarts our node, which loses its links and its in-memory state.
     pub fn starts_again(&mut self) {
         self.starts_again_as(settings().kind);
@@ -429,9 +424,13 @@ impl Ours {
 
     /// Restarts our node as a node of this kind.
     pub fn starts_again_as(&mut self, kind: NodeKind) {
+        self.starts_again_with(Settings { kind, ..settings() });
+    }
+
+    /// Restarts our node with these settings.
+    pub fn starts_again_with(&mut self, settings: Settings) {
         let file = self.engine.vault_bytes(&mut self.rng);
         let vault = Vault::read(&file).unwrap().unlock_unprotected().unwrap();
-        let settings = Settings { kind, ..settings() };
         let (engine, step) =
             Engine::open(&self.memory, vault, settings, self.now(), &mut self.rng).unwrap();
         self.memory.apply(&step.writes);

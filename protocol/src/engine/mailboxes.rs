@@ -275,7 +275,7 @@ impl EngineState {
             (Some(_), PairRequest::Card(_) | PairRequest::Opening(_)) => false,
             (Some(MailboxAudience::Counter), _) | (_, PairRequest::Declined { .. }) => true,
             (Some(MailboxAudience::Invitation(id)), PairRequest::First { name, .. }) => {
-                // The last byte may be a shard's number.
+                // The last byte may be a shard's number, from an earlier version.
                 tx.invitation_tag(name)[..15] == id.as_bytes()[..15]
             }
             (Some(MailboxAudience::Invitation(_)), _) => {

@@ -2,7 +2,7 @@
 //! (`docs/protocol/counter-codes.md` §6.7).
 //!
 //! Her entry returns the signed preview to the company, and both sides make the ask from it. So she
-//! answers exactly what she saw, without waiting for the company, and any shard can take it.
+//! answers exactly what she saw, without waiting for the company.
 
 pub(crate) mod cards;
 mod order_ask;
@@ -174,8 +174,7 @@ fn open_ask(
 }
 
 /// Tells the counter and the watchers that a customer is here, unless they have just been told.
-/// The check-in with which she paired is no return. Watchers hear of every invitation, since it may
-/// belong to another shard.
+/// The check-in with which she paired is no return. Watchers hear of every invitation.
 fn show_visit(
     tx: &mut Tx<'_>,
     peer: &Relationship,

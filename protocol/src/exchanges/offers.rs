@@ -34,7 +34,6 @@ pub use quoting::{
     ListPeerQuoteRequests, ListQuotesFor, PeerQuoteRequestView, QuoteBoard, QuotePeer,
     ShowPeerQuoteRequest,
 };
-pub(crate) use standing::SHARED;
 
 use crate::{
     model::{

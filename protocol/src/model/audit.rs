@@ -186,7 +186,7 @@ impl AuditLine {
 /// A line as it is listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AuditLineView {
-    /// Its position in an order that all shards share, with the newest first.
+    /// Its position in the listing, with the newest first.
     pub cursor: String,
     /// Who acted.
     pub actor: Actor,

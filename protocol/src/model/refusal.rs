@@ -705,6 +705,8 @@ refusals! {
     PairingCancelled { } = "pairing-cancelled", Declined;
     /// A person's node makes no counter code.
     OnlyCompaniesHaveCodes { } = "code-only-companies", Usage;
+    /// A later shard takes no new customers, and changes neither the codes nor the domain.
+    OnlyFirstShard { } = "only-first-shard", Conflict;
     /// The limit of counter codes is reached.
     TooManyCodes { most: Number } = "code-too-many", Conflict;
     /// None of our counter codes has this id, or it was withdrawn.

@@ -41,7 +41,7 @@ use crate::{
             FormerLog, Incarnation, all_logs, awaits_peer, delete_old_routes, is_peer_log_resumed,
         },
         log,
-        pairing::invitation_mailboxes,
+        pairing::{invitation_mailboxes, prekeys::Prekeys},
         relationship::{Freeze, KeySet, PeerRef, Relationship, Side, periods_since_pairing},
         restore_key,
     },
@@ -202,13 +202,44 @@ pub fn prepare_page(
     rng: &mut dyn rand_core::CryptoRng,
     cursor: Option<Cursor>,
 ) -> StoreResult<(Batch, Option<Cursor>)> {
+    prepare_page_from(Source::Backup, Tx::new(view, vault, rng, now), kind, cursor)
+}
+
+/// Like [`prepare_page`], for a company whose database went back in time. It keeps its card key, so
+/// its printed codes go on working.
+///
+/// # Errors
+/// As [`prepare_page`].
+pub fn prepare_rewound_page(
+    view: &dyn View,
+    vault: &allod_crypto::Vault,
+    now: Now,
+    rng: &mut dyn rand_core::CryptoRng,
+    cursor: Option<Cursor>,
+) -> StoreResult<(Batch, Option<Cursor>)> {
+    let tx = Tx::new(view, vault, rng, now);
+    prepare_page_from(Source::Database, tx, NodeKind::Company, cursor)
+}
+
+/// Where a restored home's rows come from.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Source {
+    Backup,
+    Database,
+}
+
+fn prepare_page_from(
+    source: Source,
+    mut tx: Tx<'_>,
+    kind: NodeKind,
+    cursor: Option<Cursor>,
+) -> StoreResult<(Batch, Option<Cursor>)> {
     /// How many relationships one page has. Each writes one row per grant, and a few more.
     const PAGE_SIZE: usize = 8;
 
-    let mut tx = Tx::new(view, vault, rng, now);
     let (after, signer) = match cursor {
         Some(cursor) => (Some(cursor.after), cursor.signer),
-        None => (None, prepare_home(&mut tx, kind)?),
+        None => (None, prepare_home(&mut tx, kind, source)?),
     };
 
     let page = Relationship::load_page(&tx, after, PAGE_SIZE)?;
@@ -239,7 +270,11 @@ pub fn has_paused_grants(tx: &Tx<'_>) -> StoreResult<bool> {
 
 /// Does what a restore needs once for the whole home. For a company, it returns the key that signs
 /// this restore.
-fn prepare_home(tx: &mut Tx<'_>, kind: NodeKind) -> StoreResult<Option<SigningIdentity>> {
+fn prepare_home(
+    tx: &mut Tx<'_>,
+    kind: NodeKind,
+    source: Source,
+) -> StoreResult<Option<SigningIdentity>> {
     // An invitation that was used after the backup must not be open again.
     tx.delete_all(&Key::table(Table::Invitations))?;
     tx.delete_all(&Key::table(Table::OwnCheckIns))?;
@@ -255,9 +290,12 @@ fn prepare_home(tx: &mut Tx<'_>, kind: NodeKind) -> StoreResult<Option<SigningId
 
     // A database that went back in time still has its prekeys, but not the list of the openings that it
     // has taken. A replayed one would revive its loan.
-    tx.delete_all(&Key::table(Table::CardSecrets))?;
+    Prekeys::forget_all(tx);
     invitation_mailboxes::forget_opening_mailboxes(tx);
-    crate::operations::shared::ask_for_card_key(tx);
+    if source == Source::Backup {
+        tx.delete_all(&Key::table(Table::CardSecrets))?;
+        crate::step::shard::forget_separation(tx);
+    }
 
     Ok(Some(restore_key::generate(tx)?))
 }

@@ -90,16 +90,9 @@ impl PendingReview {
 /// After a company's restore, disables all its API keys, logins and counter codes until they are
 /// reviewed. It also puts its gifts and its confirmations of purges on hold.
 pub(crate) fn suspend_until_reviewed(tx: &mut Tx<'_>) -> StoreResult<()> {
-    let keys = api_keys::load_all(tx)?.into_iter().map(|key| key.id.into());
-    let codes = CodeRow::load_active(tx)?
-        .into_iter()
-        .map(|code| code.id.into());
-    let logins = Login::load_all(tx)?
-        .into_iter()
-        .map(|login| login.id.into());
     let unreviewed = Unreviewed {
         systems: true,
-        ids: keys.chain(codes).chain(logins).collect(),
+        ids: [list_keys_and_logins(tx)?, list_codes(tx)?].concat(),
         sharing: SharingReview::Unreviewed,
         at: Some(tx.wall()),
     };
@@ -107,6 +100,21 @@ pub(crate) fn suspend_until_reviewed(tx: &mut Tx<'_>) -> StoreResult<()> {
     unreviewed.save(tx);
     tx.delete(&ProxySecret::key());
     Ok(())
+}
+
+/// The ids of all API keys and logins.
+pub(super) fn list_keys_and_logins(tx: &Tx<'_>) -> StoreResult<Vec<[u8; 16]>> {
+    let keys = api_keys::load_all(tx)?.into_iter().map(|key| key.id.into());
+    let logins = Login::load_all(tx)?
+        .into_iter()
+        .map(|login| login.id.into());
+    Ok(keys.chain(logins).collect())
+}
+
+/// The ids of the counter codes that are not withdrawn.
+pub(super) fn list_codes(tx: &Tx<'_>) -> StoreResult<Vec<[u8; 16]>> {
+    let codes = CodeRow::load_active(tx)?;
+    Ok(codes.into_iter().map(|code| code.id.into()).collect())
 }
 
 /// Lists what waits for the review. A key or a code that was removed or has ended needs none.
@@ -152,7 +160,7 @@ fn list_missing_secrets(tx: &Tx<'_>) -> StoreResult<Vec<SecretSlot>> {
     let own_relays = relays::load_ours(tx)?;
     let mut missing = SecretSlot::list_missing(tx)?;
     missing.retain(|slot| match slot.kind {
-        // It is made again from the mirror's URL.
+        // Nothing reads it.
         SecretKind::MirrorSetting => false,
         // A removed relay keeps its login only for the mailboxes that are left there.
         SecretKind::Proxy => own_relays
@@ -233,5 +241,89 @@ fn approve_gifts(tx: &mut Tx<'_>, unreviewed: &mut Unreviewed) {
     if unreviewed.sharing == SharingReview::Unreviewed {
         unreviewed.sharing = SharingReview::Approved;
         Job::ResumeGifts { after: None }.start(tx);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        back_office::{
+            mirror::{DatabaseName, DatabaseUrl, ReadMirror, SetMirror},
+            systems::{AddSystem, ListSystems, Webhook},
+        },
+        engine::fixtures::Ours,
+        model::{codec, relay::Proxy},
+        operations::backup::export_row,
+        peer::relationship::Side,
+        step::{command::PeerState, tx::open_row},
+    };
+
+    #[test]
+    fn outside_secrets_reach_no_backup() {
+        let (mut home, _) = Ours::with(Side::Inviter, &["ana"], PeerState::Paired);
+        let webhook = Webhook {
+            url: "https://crm.example/?token=sesame".to_owned(),
+            secret: "whsec_sesame".to_owned(),
+        };
+        let add_system = AddSystem {
+            name: "crm".to_owned(),
+            answers_rights: false,
+            webhook: Some(webhook.clone()),
+        };
+        let proxy_url = "socks5://sesame:sesame@proxy.example:1080";
+        let relay = relays::Relay {
+            url: RelayUrl::parse("relay.example").unwrap(),
+            proxy: Some(Proxy::new(proxy_url)),
+            sells: Vec::new(),
+            areas: Vec::new(),
+        };
+        let database_url = "postgresql://shop:sesame@db";
+        let set_mirror = SetMirror {
+            database: DatabaseName {
+                location: "db".to_owned(),
+                selection_hash: [0; 32],
+            },
+            url: DatabaseUrl(database_url.to_owned()),
+        };
+        home.does(add_system).unwrap();
+        home.does(relays::ManageRelays::Add(relay)).unwrap();
+        home.does(set_mirror).unwrap();
+
+        let mut relays = home.does(relays::ManageRelays::List).unwrap().unwrap();
+        assert_eq!(relays.remove(0).proxy.unwrap().url(), Some(proxy_url));
+        let systems = home.does(ListSystems).unwrap().unwrap();
+        assert_eq!(systems[0].webhook, Some(webhook));
+        let mirror = home.does(ReadMirror).unwrap().unwrap();
+        assert_eq!(mirror.url.unwrap().0, database_url);
+
+        let backup = home.sees(opened_backup);
+        assert!(backup.contains("proxy.example") && !backup.contains("sesame"));
+    }
+
+    #[test]
+    fn a_proxy_that_lacks_its_login_has_no_url_and_one_that_needs_none_keeps_its_own() {
+        let as_stored = |url| {
+            let mut bytes = Vec::new();
+            codec::encode_into(&Proxy::new(url), &mut bytes);
+            codec::decode_stored_prefix::<Proxy>(&mut bytes.as_slice()).unwrap()
+        };
+        let tor = "socks5://127.0.0.1:9050";
+        assert_eq!(as_stored(tor).url(), Some(tor));
+        assert_eq!(as_stored("socks5://ana:sesame@127.0.0.1:9050").url(), None);
+    }
+
+    /// All that a backup holds of the sealed rows, opened.
+    fn opened_backup(tx: &mut Tx<'_>) -> String {
+        let (view, vault) = tx.snapshot();
+        let mut text = String::new();
+        for (key, stored) in view.scan(&[], None, usize::MAX).unwrap() {
+            if let Some(exported) = export_row(vault, &key, &stored, tx.rng).unwrap()
+                && let Ok((_, plain)) = open_row(vault, &key, &exported)
+            {
+                text += &String::from_utf8_lossy(&plain);
+            }
+        }
+        text
     }
 }

@@ -117,8 +117,7 @@ pub(crate) fn is_removal(command: &AnyCommand) -> bool {
     match command {
         AnyCommand::WithActor(_, inner)
         | AnyCommand::WithRider(_, inner)
-        | AnyCommand::WithAnswers(_, inner)
-        | AnyCommand::RecordingChanges(_, inner) => is_removal(inner),
+        | AnyCommand::WithAnswers(_, inner) => is_removal(inner),
         AnyCommand::Ending(..)
         | AnyCommand::Remove { .. }
         | AnyCommand::RemoveAddress { .. }

@@ -1,8 +1,8 @@
 //! A company's card key, which signs what its codes lead to (`docs/protocol/counter-codes.md`
 //! §6.6).
 //!
-//! All shards share it, and no backup holds it. So the thief of a backup can publish no card for a
-//! printed code, and a restored company has a new key unless another shard still has the old one.
+//! No backup holds it. So the thief of a backup can publish no card for a printed code, and a
+//! company that is restored from one has a new key.
 //!
 //! A customer remembers the key that each company has proven in their relationship. A card leads to
 //! a relationship only by that key.
@@ -16,8 +16,6 @@ use crate::{
     step::{
         command::NodeKind,
         secret::StoredKey,
-        shared,
-        shared::SharedKind,
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -36,8 +34,7 @@ const ANNOUNCED_KEYS: u8 = 8;
 /// How many former keys of a company a customer remembers. Each took a restore or new codes.
 const FORMER_KEYS_MAX: usize = 16;
 
-/// Our keys. A company gets the row when it first needs it, since a new shard must adopt that of
-/// the others.
+/// Our keys. A company gets the row when it first needs it.
 #[derive(Serialize, Deserialize)]
 struct OwnKeys {
     public: [u8; 32],
@@ -79,28 +76,8 @@ impl OwnKeys {
 
     fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Self::key(), self);
-        SHARED.note_changed(tx, "");
     }
 }
-
-/// All shards of a company have the same card key.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "card-key",
-    rank: 31,
-    // There is one such item at most, and its id is empty.
-    ids: |tx| {
-        Ok(OwnKeys::load(tx)?
-            .map(|_| String::new())
-            .into_iter()
-            .collect())
-    },
-    read: |tx, _| Ok(OwnKeys::load(tx)?.map(|keys| keys.encode())),
-    adopt: |tx, _, bytes| {
-        shared::decode::<OwnKeys>(bytes.ok_or(shared::UNREADABLE)?)?.save(tx);
-        tx.note(Note::ProfileChanged);
-        Ok(())
-    },
-};
 
 /// This company's public card key. It is drawn if there is none.
 pub(crate) fn ensure(tx: &mut Tx<'_>) -> StoreResult<[u8; 32]> {

@@ -1,9 +1,9 @@
 //! A company's lasting key, by which a person recognises it (`docs/protocol/counter-codes.md`
 //! §6.6).
 //!
-//! It seals nothing, opens no session, and alone leads no loan anywhere, since backups hold it. All
-//! shards share it. Replacing the codes replaces it too, and the former keys go on signing cards,
-//! for the customers who have not heard of the new one.
+//! It seals nothing, opens no session, and alone leads no loan anywhere, since backups hold it.
+//! Replacing the codes replaces it too, and the former keys go on signing cards, for the customers
+//! who have not heard of the new one.
 
 use std::cmp::Reverse;
 
@@ -16,8 +16,6 @@ use crate::{
     step::{
         command::{NodeKind, PeerState},
         secret::StoredKey,
-        shared,
-        shared::SharedKind,
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -44,8 +42,7 @@ struct KeyPair {
     seed: StoredKey,
 }
 
-/// Our keys, the present one first. A company gets the row when it first needs it, since a new
-/// shard must adopt that of the others.
+/// Our keys, the present one first. A company gets the row when it first needs it.
 #[derive(Default, Serialize, Deserialize)]
 struct OwnKeys(Vec<KeyPair>);
 
@@ -94,7 +91,6 @@ impl OwnKeys {
 
     fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Self::key(), self);
-        SHARED.note_changed(tx, "");
     }
 }
 
@@ -112,34 +108,6 @@ impl KeyPair {
         }
     }
 }
-
-/// All shards of a company have the same keys.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "company-key",
-    rank: 31,
-    // There is one such item at most, and its id is empty.
-    ids: |tx| {
-        Ok(OwnKeys::load(tx)?
-            .map(|_| String::new())
-            .into_iter()
-            .collect())
-    },
-    read: |tx, _| Ok(OwnKeys::load(tx)?.map(|keys| keys.encode())),
-    adopt: |tx, _, bytes| {
-        let mut keys: OwnKeys = shared::decode(bytes.ok_or(shared::UNREADABLE)?)?;
-        // This shard may have drawn and announced a key while another did. It stays as a former
-        // one.
-        for own in OwnKeys::load(tx)?.unwrap_or_default().0 {
-            if keys.0.iter().all(|pair| pair.public != own.public) {
-                keys.0.push(own);
-            }
-        }
-        keys.0.truncate(COMPANY_KEYS_MAX);
-        keys.save(tx);
-        tx.note(Note::ProfileChanged);
-        Ok(())
-    },
-};
 
 /// This company's present public key. It is drawn if there is none.
 pub(crate) fn ensure(tx: &mut Tx<'_>) -> StoreResult<[u8; 32]> {

@@ -31,7 +31,7 @@ use crate::{
     step::{
         command::{EventKind, NodeKind, PeerState},
         secret::StoredKey,
-        shared::{self, SharedKind},
+        shard,
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -81,32 +81,13 @@ fn load_own_domain(tx: &Tx<'_>) -> StoreResult<Option<OwnDomain>> {
     tx.get(&Key::meta("domain"))
 }
 
-/// All shards of a company have the same domain and key.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "domain",
-    rank: 30,
-    // There is one such item at most, and its id is empty.
-    ids: |tx| {
-        Ok(load_own_domain(tx)?
-            .map(|_| String::new())
-            .into_iter()
-            .collect())
-    },
-    read: |tx, _| Ok(load_own_domain(tx)?.map(|own| own.encode())),
-    adopt: |tx, _, bytes| {
-        replace_own(tx, bytes.map(shared::decode).transpose()?);
-        Ok(())
-    },
-};
-
-/// Sets or removes our domain, and has the change announced to peers and shards.
+/// Sets or removes our domain, and has the change announced to peers.
 fn replace_own(tx: &mut Tx<'_>, own: Option<OwnDomain>) {
     match own {
         Some(own) => tx.put(&Key::meta("domain"), &own),
         None => tx.delete(&Key::meta("domain")),
     }
     tx.note(Note::ProfileChanged);
-    SHARED.note_changed(tx, "");
 }
 
 /// Signs a statement with our domain's key. `statement` builds the bytes from the domain's name,
@@ -207,6 +188,10 @@ impl Task for ManageDomain {
     type Output = Option<DomainClaim>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<DomainClaim>> {
+        if !matches!(self, Self::Show) {
+            shard::require_first(tx)?;
+        }
+
         match self {
             Self::Show => {}
             Self::Prove(name) => {

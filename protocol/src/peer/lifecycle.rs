@@ -5,8 +5,7 @@ use crate::{
     peer::{
         arrival::Arrival,
         chosen_labels::ChosenLabels,
-        mailboxes,
-        mailboxes::RelationshipMailboxes,
+        mailboxes::{self, RelationshipMailboxes},
         relationship::{NewRelationship, PeerRef, Relationship},
         subject,
     },
@@ -15,7 +14,6 @@ use crate::{
         deadline::{Deadline, PAIRING},
         effect::{Effect, MailboxAudience, RelayAction},
         secret::StoredKey,
-        shared,
         store::StoreResult,
         table::Key,
         tx::Tx,
@@ -40,7 +38,7 @@ impl Relationship {
         id: Option<RelationshipId>,
     ) -> StoreResult<Self> {
         let mut relationship = Self::new_pending(tx, &new, pending_until);
-        relationship.id = shared::with_shard_byte(tx, id.unwrap_or(relationship.id))?;
+        relationship.id = id.unwrap_or(relationship.id);
         relationship.save(tx);
         Deadline::new(relationship.id, PAIRING).schedule(tx, pending_until, relationship.id);
 

@@ -181,28 +181,6 @@ pub(crate) fn adopt_labels(
     Ok(labels)
 }
 
-/// Gives a customer the labels of another shard's invitation that she has used, unless she has an
-/// account or a customer number already.
-#[derive(Debug)]
-pub struct AdoptLabels {
-    /// The customer's petname or id.
-    pub peer: String,
-    /// The invitation's account.
-    pub account: Option<String>,
-    /// The invitation's customer number.
-    pub customer: Option<String>,
-}
-
-impl Task for AdoptLabels {
-    type Output = ();
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        let peer = Relationship::resolve(tx, &self.peer)?;
-        adopt_labels(tx, &peer, self.account, self.customer)?;
-        Ok(())
-    }
-}
-
 /// Finds the customer who is to get an account or a customer number, validates that label, and
 /// renames any other peer that only called itself so. Returns the customer's id.
 fn prepare_label(

@@ -136,7 +136,7 @@ pub(crate) fn with_peer_prefix(name: &str) -> String {
 }
 
 /// The short number of the relationship whose handshake has this `tag`, from 1000 to 9999. Both sides
-/// derive it, so shards need not agree on it, and it tells nobody how many customers there are.
+/// derive it, and it tells nobody how many customers there are.
 #[must_use]
 pub fn short_number(tag: &[u8; 32]) -> u16 {
     let hash = allod_crypto::sha256(&[b"allod/short-number/1", tag]);

@@ -11,8 +11,7 @@ use crate::{
     },
     peer::home_kind,
     step::{
-        outside_secrets::{SecretKind, SecretSlot, SlotContent},
-        shared::{self, SharedKind},
+        outside_secrets::{SecretKind, SecretSlot},
         store::StoreResult,
         table::Key,
         task::Task,
@@ -64,7 +63,7 @@ impl RelaysRow {
         tx.get(&Key::meta("relays"))
     }
 
-    /// Stores this as the list of our relays, and has the change announced to peers and shards.
+    /// Stores this as the list of our relays, and has the change announced to peers.
     /// The relays that it no longer has are added to the list of removed ones.
     fn save(&self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if home_kind::is_company(tx)? {
@@ -84,7 +83,6 @@ impl RelaysRow {
 
         tx.note(Note::RelaysChanged);
         tx.note(Note::ProfileChanged);
-        SHARED.note_changed(tx, "");
         Ok(())
     }
 }
@@ -166,44 +164,6 @@ pub(crate) fn present_or_former_access(
     add_proxy_login(tx, &mut access)?;
     Ok(Some(access))
 }
-
-/// Our relays as a company's shards share them, each with its proxy's login.
-#[derive(Default, Serialize, Deserialize)]
-struct SharedRelays(Vec<(Relay, Option<SlotContent>)>);
-
-impl Coded for SharedRelays {}
-
-/// A company has one list. Each shard has its own mailboxes there.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "relays",
-    rank: 50,
-    ids: |tx| {
-        Ok(RelaysRow::load(tx)?
-            .map(|_| String::new())
-            .into_iter()
-            .collect())
-    },
-    read: |tx, _| {
-        let Some(RelaysRow(relays)) = RelaysRow::load(tx)? else {
-            return Ok(None);
-        };
-        let mut item = SharedRelays::default();
-        for relay in relays {
-            let login = login_slot(&relay.url).load(tx)?;
-            item.0.push((relay, login));
-        }
-        Ok(Some(item.encode()))
-    },
-    adopt: |tx, _, bytes| {
-        let SharedRelays(item) = bytes.map(shared::decode).transpose()?.unwrap_or_default();
-        let mut relays = Vec::new();
-        for (relay, login) in item {
-            login_slot(&relay.url).replace(tx, login)?;
-            relays.push(relay);
-        }
-        Ok(RelaysRow(relays).save(tx)?)
-    },
-};
 
 /// Our relays, in ascending order of address. Their proxies lack their logins, as in any row.
 pub(crate) fn load_ours(tx: &Tx<'_>) -> StoreResult<Vec<Relay>> {

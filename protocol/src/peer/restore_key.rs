@@ -26,7 +26,6 @@ use crate::{
     step::{
         answer::{EventKind, RestoreCheckView},
         command::PeerState,
-        shared::{self, SharedKind},
         store::StoreResult,
         table::{Key, Table},
         task::Task,
@@ -61,44 +60,10 @@ impl RestoreKey {
         tx.scan_values(&Key::bucket_prefix(Table::Domains, 2))
     }
 
-    /// Its id as a shared item: the key in hexadecimal.
-    fn id(&self) -> String {
-        self.key.map(|byte| format!("{byte:02x}")).concat()
-    }
-
     fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Key::bucket_prefix(Table::Domains, 2).join(&self.key), self);
     }
 }
-
-/// Each shard is restored by itself, and their one file has to name the keys of all.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "restore",
-    rank: 31,
-    ids: |tx| {
-        Ok(RestoreKey::load_all(tx)?
-            .iter()
-            .map(RestoreKey::id)
-            .collect())
-    },
-    read: |tx, id| {
-        let Some(mut row) = RestoreKey::load_all(tx)?
-            .into_iter()
-            .find(|row| row.id() == id)
-        else {
-            return Ok(None);
-        };
-        // Each shard checks the domain for itself.
-        row.is_published = false;
-        Ok(Some(row.encode()))
-    },
-    adopt: |tx, _, bytes| {
-        if let Some(bytes) = bytes {
-            shared::decode::<RestoreKey>(bytes)?.save(tx);
-        }
-        Ok(())
-    },
-};
 
 /// Draws the key of a restore, and stores only its public half.
 ///

@@ -79,16 +79,6 @@ pub(crate) fn load_audience(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Rec
     load_subject(tx, record)
 }
 
-/// Whom a company's record was about before this step.
-pub(crate) fn load_committed_subject(
-    tx: &Tx<'_>,
-    record: &RecordPath,
-) -> StoreResult<RecordSubject> {
-    Ok(subject_from_row(tx.get_committed(&Key::record_subject(
-        tx.record_tag(record),
-    ))?))
-}
-
 fn subject_from_row(row: Option<SubjectRow>) -> RecordSubject {
     match row {
         None => RecordSubject::Nobody,

@@ -11,8 +11,7 @@ use crate::{
     step::{store::StoreResult, table::Key, tx::Tx},
 };
 
-/// What still waits for review after a company's restore. The restore writes the row. Each shard
-/// has its own, since each is restored by itself.
+/// What still waits for review after a company's restore, or after a shard's first start alone.
 #[derive(Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Unreviewed {
     /// The list of systems may be incomplete, so no purge is confirmed.

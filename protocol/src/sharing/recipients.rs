@@ -19,8 +19,6 @@ use crate::{
     peer::{budget, petname::is_invisible, subject},
     step::{
         command::Recipient,
-        shared,
-        shared::SharedKind,
         store::StoreResult,
         table::Key,
         task::Task,
@@ -197,14 +195,13 @@ pub(crate) fn load_for_purpose(tx: &Tx<'_>, purpose: &str) -> StoreResult<Vec<Re
     Ok(widen(recipients))
 }
 
-/// Replaces our recipients for a purpose, and queues the change for the company's other shards.
+/// Replaces our recipients for a purpose.
 fn save(tx: &mut Tx<'_>, purpose: &str, recipients: Vec<Recipient>) {
     if recipients.is_empty() {
         tx.delete(&key(purpose));
     } else {
         tx.put(&key(purpose), &RecipientsRow(recipients));
     }
-    SHARED.note_changed(tx, purpose);
     tx.note(Note::CardsChanged);
 }
 
@@ -220,30 +217,6 @@ fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<(&'static str, Recipient)>> {
     }
     Ok(recipients)
 }
-
-/// All shards of a company have the same list for each purpose.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "recipients",
-    rank: 15,
-    ids: |tx| {
-        let mut purposes: Vec<_> = load_all(tx)?
-            .into_iter()
-            .map(|(purpose, _)| purpose.to_owned())
-            .collect();
-        purposes.dedup();
-        Ok(purposes)
-    },
-    read: |tx, purpose| {
-        Ok(tx
-            .get::<RecipientsRow>(&key(purpose))?
-            .map(|row| row.encode()))
-    },
-    adopt: |tx, purpose, bytes| {
-        let RecipientsRow(recipients) = bytes.map(shared::decode).transpose()?.unwrap_or_default();
-        save(tx, purpose, recipients);
-        Ok(())
-    },
-};
 
 /// Lists or changes a company's recipients. The output is the list afterwards, each with its
 /// purpose.

@@ -26,7 +26,6 @@ use crate::{
         value::{Type, Value},
     },
     step::{
-        shared::ChangedNames,
         table::Key,
         task::{AnyTask, Rider, Task},
     },
@@ -312,13 +311,6 @@ impl<C: Command> Command for Ending<C> {
 }
 
 impl AnyCommand {
-    /// Wraps the command for a company's shard. Its step then writes to `changed` the names of the
-    /// items that it changed, among those that all shards share.
-    #[must_use]
-    pub fn recording_changes_in(self, changed: ChangedNames) -> Self {
-        Self::RecordingChanges(changed, Box::new(self))
-    }
-
     /// Wraps the command so that the audit log attributes it to `actor`, an employee or an API key.
     /// Commands for assistants stay as they are.
     #[must_use]
@@ -337,14 +329,11 @@ impl AnyCommand {
         Self::WithRider(rider, Box::new(self))
     }
 
-    /// The command without what [`Self::recording_changes_in`], [`Self::with_actor`] and
-    /// [`Self::with_rider`] put around it.
+    /// The command without what [`Self::with_actor`] and [`Self::with_rider`] put around it.
     #[must_use]
     pub fn innermost(&self) -> &Self {
         match self {
-            Self::RecordingChanges(_, command)
-            | Self::WithActor(_, command)
-            | Self::WithRider(_, command) => command.innermost(),
+            Self::WithActor(_, command) | Self::WithRider(_, command) => command.innermost(),
             command => command,
         }
     }
@@ -371,9 +360,6 @@ macro_rules! commands {
             /// A command whose step also revokes these grants.
             #[non_exhaustive]
             Ending(Vec<String>, Box<AnyCommand>),
-            /// A shard's command, which records the shared items that it changes.
-            #[non_exhaustive]
-            RecordingChanges(ChangedNames, Box<AnyCommand>),
             /// A command that the audit log attributes to this actor.
             #[non_exhaustive]
             WithActor(Actor, Box<AnyCommand>),
@@ -552,18 +538,6 @@ commands! {
         /// The account to which she agrees to be linked. It must be that of the preview.
         account: Option<String>,
     } -> OwnCheckInView;
-    /// Uses up an invitation of this shard for a customer of another, who has checked in with it.
-    /// Its words are then to be compared.
-    ClaimInvitation {
-        /// The invitation.
-        id: InvitationId,
-        /// The customer.
-        person: RelationshipId,
-        /// Her petname.
-        peer: String,
-        /// The `receipt_words` of her relationship.
-        words: Vec<String>,
-    } -> PairingView;
     /// Looks for a known peer at the addresses of an invitation. Returns its petname and these
     /// addresses.
     Moved {

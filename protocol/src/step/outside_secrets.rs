@@ -30,7 +30,7 @@ use crate::{
 pub enum SecretKind {
     /// The URL of the mirror's database. It has no name.
     Mirror,
-    /// The mirror's setting that a company's shards share, with its URL. It has no name.
+    /// A second copy of that URL, which only an earlier version wrote. It has no name.
     MirrorSetting,
     /// The URL of a proxy that needs a login. It is named by the relay's address.
     Proxy,
@@ -57,8 +57,8 @@ pub struct SecretSlot {
     pub name: String,
 }
 
-/// What a slot holds: an encoded secret, or nothing if a restore left it out. Only slots and the
-/// items that a company's shards share may include it.
+/// What a slot holds: an encoded secret, or nothing if a restore left it out. Only a slot's
+/// row may include it.
 #[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct SlotContent(Option<Vec<u8>>);
 

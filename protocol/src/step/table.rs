@@ -247,10 +247,9 @@ tables! {
     RecordPacks = b'&', Padded;
     /// The identities with neighbouring tags, likewise.
     IdentityPacks = b'|', Unpadded;
-    /// The version of each of a company's shared items that this shard last agreed on.
+    /// What this shard had applied of the others' changes, in an earlier version.
     Agreed = b'}', Unpadded;
-    /// The shared items that this shard has changed since, in the order in which they are
-    /// published.
+    /// What it had yet to publish to them. Nothing reads it.
     Unpublished = b'_', Unpadded;
     /// The name, size and key of each original file.
     Files = b'-', Padded;
@@ -730,10 +729,6 @@ keys! {
     /// Page 0 says which pages there are.
     system_part(person: RelationshipId, request: [u8; 16], system: [u8; 16], page: u32) =
         SystemParts[person.as_bytes(), &request, &system, &page.to_be_bytes()];
-
-    // What a company's shards share.
-    agreed(item: [u8; 16]) = Agreed[&item];
-    unpublished(rank: u8, item: [u8; 16]) = Unpublished[&[0, rank], &item];
 
     // Messages.
     message(peer: RelationshipId, number: u64) =

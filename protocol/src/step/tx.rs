@@ -10,7 +10,6 @@ use std::{
     cell::{Cell, OnceCell, RefCell},
     collections::{BTreeMap, BTreeSet},
     rc::Rc,
-    sync::{Arc, OnceLock},
 };
 
 use allod_crypto::{Domain, KeyedHmac, Padding, Vault, Zeroizing, open, seal_with_prefix};
@@ -128,7 +127,7 @@ pub enum Note {
     LimitReached(Limit, Option<RelationshipId>),
     /// Something may be due for this quote request.
     QuoteRequestDue(QuoteRequestId),
-    /// This customer has checked in with this invitation, which may be another shard's.
+    /// This customer has checked in with this invitation.
     InvitationClaimed(InvitationId, RelationshipId),
     /// This invitation was made, used or cancelled, so its card is to be filed anew.
     InvitationChanged(InvitationId),
@@ -203,12 +202,6 @@ pub struct Tx<'a> {
     pub(crate) is_routine: bool,
     /// The lenders whose loans to us are looked at for watchers, each with its changed cells.
     pub(crate) changed_loans: BTreeMap<RelationshipId, Vec<ChangedCell>>,
-    /// The names of the company's shared items that it changed.
-    pub(crate) changed_shared_items: Vec<String>,
-    /// The names of the shared items that it took from another shard.
-    pub(crate) adopted_shared_items: Vec<String>,
-    /// Where its caller learns which shared items it changed.
-    pub(crate) changed_names: Option<Arc<OnceLock<Vec<String>>>>,
     /// Who gave its command, and what they did.
     pub(crate) audit: PendingAudit,
     /// Plaintext of committed rows that this step read.
@@ -271,9 +264,6 @@ impl<'a> Tx<'a> {
             changed_records: Vec::new(),
             is_routine: false,
             changed_loans: BTreeMap::new(),
-            changed_shared_items: Vec::new(),
-            adopted_shared_items: Vec::new(),
-            changed_names: None,
             audit: PendingAudit::default(),
             erased: Vec::new(),
             started_job: false,
@@ -652,11 +642,6 @@ impl<'a> Tx<'a> {
     /// A keyed hash, for store keys, of the name of an employee or an API key.
     pub(crate) fn actor_tag(&self, name: &str) -> [u8; 16] {
         self.tag(b"actor", name)
-    }
-
-    /// A keyed hash, for store keys, of the name of an item that a company's shards share.
-    pub(crate) fn shared_tag(&self, name: &str) -> [u8; 16] {
-        self.tag(b"shared", name)
     }
 
     /// A keyed hash, for store keys, of the kind and name of an outside secret.

@@ -362,10 +362,15 @@ pub fn stored(bytes: &[u8]) {
 
 /// The cursor of a company's feed.
 pub fn cursor(bytes: &[u8]) {
+    use allod_protocol::back_office::feed::cursor_text;
+
     let text = String::from_utf8_lossy(bytes);
-    if let Ok(read) = text.parse::<allod_protocol::back_office::feed::positions::Positions>() {
-        assert_eq!(read.to_string(), text);
-        assert!((1..=256).contains(&read.0.len()));
+    for shard in [0, 1] {
+        if let Ok(Some(cursor)) = cursor_text::parse(shard, &text) {
+            let written = cursor_text::format(shard, cursor);
+            assert!(text.contains(&written));
+            assert_eq!(cursor_text::parse(shard, &written), Ok(Some(cursor)));
+        }
     }
 }
 

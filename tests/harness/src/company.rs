@@ -1,6 +1,6 @@
-//! A company whose rows lie in PostgreSQL: its shards, their standbys, and their gateways.
+//! A company whose rows lie in PostgreSQL: its writer, its standbys, and their gateways.
 //!
-//! Each shard has two places to listen at, and all its homes announce both. So its customers find
+//! It has two places to listen at, and all its homes announce both. So its customers find
 //! whichever writes.
 
 use std::{
@@ -79,18 +79,8 @@ impl<'world> Company<'world> {
     /// Moves the rows of a stopped node in, as shard 0. It does not run yet.
     #[must_use]
     pub fn migrate_in(&self, node: Node) -> Member {
-        let moved = node.run(&format!("admin store move {}", self.files()));
-        Member::of(node, &moved, self.world.uninitialised_node("").listen)
-    }
-
-    /// One more shard, in a home with this name. It does not run yet.
-    #[must_use]
-    pub fn new_shard(&self, name: &str) -> Member {
-        self.joins(
-            self.world.uninitialised_node(name),
-            "new",
-            self.world.uninitialised_node("").listen,
-        )
+        node.run(&format!("admin store move {}", self.files()));
+        Member::of(node, self.world.uninitialised_node("").listen)
     }
 
     /// Another home of the same shard, at the shard's other place. It does not run yet.
@@ -98,7 +88,8 @@ impl<'world> Company<'world> {
     pub fn new_sibling(&self, member: &Member, name: &str) -> Member {
         let mut node = self.world.uninitialised_node(name);
         node.listen.clone_from(&member.other_place);
-        self.joins(node, &member.shard.to_string(), member.listen.clone())
+        node.run(&format!("admin store join {}", self.files()));
+        Member::of(node, member.listen.clone())
     }
 
     /// The same, running as a standby.
@@ -108,31 +99,18 @@ impl<'world> Company<'world> {
         standby.stand_by();
         standby
     }
-
-    fn joins(&self, node: Node, shard: &str, other_place: Vec<String>) -> Member {
-        let joined = node.run(&format!(
-            "admin store join {} --shard {shard}",
-            self.files()
-        ));
-        Member::of(node, &joined, other_place)
-    }
 }
 
 /// One home of a company. It is also the [`Node`] that it holds.
 pub struct Member {
     pub node: Node,
-    pub shard: u8,
     /// Its address stays the same through restarts.
     pub gateway: Gateway,
     other_place: Vec<String>,
 }
 
 impl Member {
-    fn of(mut node: Node, made: &Value, other_place: Vec<String>) -> Self {
-        let shard = made["shard"]
-            .as_u64()
-            .and_then(|shard| u8::try_from(shard).ok())
-            .expect("a shard");
+    fn of(mut node: Node, other_place: Vec<String>) -> Self {
         let parts: Vec<&str> = node.listen[0].split('/').collect();
         let address = format!(
             "{}:{}",
@@ -151,7 +129,6 @@ impl Member {
 
         Self {
             node,
-            shard,
             gateway: Gateway { address },
             other_place,
         }
@@ -216,7 +193,7 @@ impl Member {
             .to_owned()
     }
 
-    /// Pairs with a person on this shard, and returns their `c-` id.
+    /// Pairs with a person, and returns their `c-` id.
     #[must_use]
     pub fn pair_with(&self, person: &Node) -> String {
         let name = pair(self, person).scanner;

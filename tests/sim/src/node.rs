@@ -7,10 +7,9 @@ use allod_crypto::{Protection, Vault};
 use allod_protocol::{
     engine::{Engine, Settings},
     model::time::{Now, Timestamp},
-    operations::backup,
+    operations::{backup, takeover::ShardPlace},
     peer::{platform::Platform, quiet_start::StartCause},
-    step::store::Batch,
-    step::{command::NodeKind, event::Event},
+    step::{command::NodeKind, event::Event, store::Batch},
 };
 
 use crate::{
@@ -44,6 +43,8 @@ pub struct SimNode {
     pub platform: Platform,
     /// What its next starts are told.
     pub started_by: StartCause,
+    /// Its place in a store in PostgreSQL, from its next start on.
+    pub shard: Option<ShardPlace>,
     /// Which of its addresses it has: a new one each time that it moves.
     pub moved: u32,
     /// Addresses that another node has left, at which this one answers too.
@@ -116,6 +117,7 @@ impl SimNode {
             reach,
             platform: Platform::Computer,
             started_by: StartCause::Owner,
+            shard: None,
             moved: 0,
             took_over: Vec::new(),
             is_mute: false,
@@ -178,6 +180,7 @@ impl SimNode {
             carrier,
             platform,
             started_by: self.started_by,
+            shard: self.shard,
         }
     }
 

@@ -7,7 +7,6 @@ mod change;
 pub mod clones;
 pub mod company;
 mod large;
-mod scaling;
 
 use std::path::PathBuf;
 
@@ -15,7 +14,8 @@ use super::end_to_end::binary;
 
 /// The name that selects it. It takes long, so it is not among those that run by default.
 pub const NAME: &str = "SHARDS";
-const USAGE: &str = "bench SHARDS [--customers 1000..] [--keep DIRECTORY] [--only change|spread|large] [--daemon PROGRAM]";
+const USAGE: &str =
+    "bench SHARDS [--customers 1000..] [--keep DIRECTORY] [--only change|large] [--daemon PROGRAM]";
 
 /// Measures and prints. With `--keep`, the large shard's database is saved there before it is used.
 /// If it is there already, a copy of it is used.
@@ -37,7 +37,7 @@ pub fn run(options: &[String]) -> Result<(), String> {
                     .ok_or(USAGE)?;
             }
             ("--keep", Some(path)) => kept = Some(PathBuf::from(path)),
-            ("--only", Some(part @ ("change" | "spread" | "large"))) => only = Some(part),
+            ("--only", Some(part @ ("change" | "large"))) => only = Some(part),
             ("--daemon", Some(path)) => daemon = Some(PathBuf::from(path)),
             _ => return Err(USAGE.to_owned()),
         }
@@ -53,9 +53,6 @@ pub fn run(options: &[String]) -> Result<(), String> {
     super::machine::print();
     if is_wanted("change") {
         change::measure(&company());
-    }
-    if is_wanted("spread") {
-        scaling::measure(&company(), &company())?;
     }
     if is_wanted("large") {
         large::measure(&company(), customers, kept.as_deref())?;

@@ -1,9 +1,8 @@
-//! Faults of a company with two shards, each with a standby, while its customers change, lend and
-//! revoke.
+//! Faults of a company with a writer and a standby, while its customers change, lend and revoke.
 //!
 //! In turn a writer is killed and its home deleted, a writer is frozen and woken, and the
 //! database's leader is destroyed. The short form has one server, which crashes. All the while the
-//! company's programs read and write at all four gateways, and each answer is judged by the
+//! company's programs read and write at both gateways, and each answer is judged by the
 //! customer's [`ledger::Ledger`], as is the mirror.
 //!
 //! Through each fault of a writer, one revoked row of the mirror is locked, so that a purge which
@@ -27,12 +26,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use self::{
-    customer::Customer,
-    database::Database,
-    fleet::{Fleet, SHARDS},
-    ledger::Stage,
-};
+use self::{customer::Customer, database::Database, fleet::Fleet, ledger::Stage};
 use super::{
     Extent, Findings, Form, Plan,
     kill::{begin, spoke_of_a_panic, verified},
@@ -110,11 +104,10 @@ fn live(
         .dir
         .join(if older.is_some() { "update" } else { "company" });
     let mut fleet = Fleet::start(older.unwrap_or(&plan.exe), &dir, &database.url)?;
-    let numbers = 0..plan.customers.unwrap_or(plan.form.pick(4, 200)).max(SHARDS);
+    let numbers = 0..plan.customers.unwrap_or(plan.form.pick(4, 200)).max(2);
 
-    // Each shard gets customers on both programs.
     let exe_of = |number: usize| match older {
-        Some(older) if (number / SHARDS).is_multiple_of(2) => older,
+        Some(older) if number.is_multiple_of(2) => older,
         _ => plan.customers_exe.as_deref().unwrap_or(&plan.exe),
     };
     let customers = numbers
@@ -199,7 +192,6 @@ impl Drop for Stops<'_> {
 /// A new customer with one loan that is never revoked. Nobody can dial them, as behind a router.
 fn customer(exe: &Path, dir: &Path, fleet: &mut Fleet, number: usize) -> Result<Customer, String> {
     let name = format!("c{number}");
-    let shard = number % SHARDS;
     let mut node = Node::new(exe, &dir.join(&name), &name, Vec::new());
     node.init("sled", "person");
     let settings = fs::read_to_string(node.home.join("config.toml")).expect("a home has settings");
@@ -216,7 +208,7 @@ fn customer(exe: &Path, dir: &Path, fleet: &mut Fleet, number: usize) -> Result<
     )
     .expect("settings can be changed");
     begin(&mut node)?;
-    let writer = fleet.writer(shard)?;
+    let writer = fleet.writer()?;
     let writer = &fleet.homes[writer];
     let names = pair(writer, &node).map_err(|fault| format!("{name} does not pair: {fault:?}"))?;
     let shown = writer
@@ -226,7 +218,7 @@ fn customer(exe: &Path, dir: &Path, fleet: &mut Fleet, number: usize) -> Result<
         .as_str()
         .expect("an id")
         .to_owned();
-    let customer = Customer::new(node, number, shard, names.acceptors, person);
+    let customer = Customer::new(node, number, names.acceptors, person);
     customer.lend(true).map(|_| customer)
 }
 
@@ -251,10 +243,9 @@ impl Scene<'_> {
         }
     }
 
-    /// Makes one fault, and returns what it was once both shards serve again.
+    /// Makes one fault, and returns what it was once the company serves again.
     fn fault(&self, fleet: &mut Fleet, number: usize, rng: &mut TestRng) -> Result<String, String> {
-        let witness =
-            &self.customers[rng.index(self.customers.len() / SHARDS) * SHARDS + number % SHARDS];
+        let witness = &self.customers[rng.index(self.customers.len())];
         // After one plain fault of each kind, the writer may be back while its standby is still
         // waiting.
         let back_after =
@@ -270,10 +261,10 @@ impl Scene<'_> {
         self.serves_again(fleet, witness).map(|()| what)
     }
 
-    /// Waits until a change of the witness, and one of a customer of each shard, is at a gateway
-    /// and in the mirror.
+    /// Waits until a change of the witness, and one of each of the first two customers, is at a
+    /// gateway and in the mirror.
     fn serves_again(&self, fleet: &mut Fleet, witness: &Customer) -> Result<(), String> {
-        for customer in self.customers[..SHARDS].iter().chain([witness]) {
+        for customer in self.customers[..2].iter().chain([witness]) {
             let version = self.change_arrives(fleet, customer, None)?;
             within(
                 &format!("a change of {} in the mirror", customer.node.name),
@@ -313,7 +304,7 @@ impl Scene<'_> {
         witness: &Customer,
         back_after: Option<Duration>,
     ) -> Result<String, String> {
-        let writer = fleet.writer(witness.shard)?;
+        let writer = fleet.writer()?;
         fleet.destroy(writer)?;
         match back_after {
             Some(pause) => thread::sleep(pause),
@@ -334,7 +325,7 @@ impl Scene<'_> {
         witness: &Customer,
         back_after: Option<Duration>,
     ) -> Result<String, String> {
-        let writer = fleet.writer(witness.shard)?;
+        let writer = fleet.writer()?;
         fleet.homes[writer].signal(libc::SIGSTOP);
         match back_after {
             Some(pause) => thread::sleep(pause),
@@ -358,7 +349,7 @@ impl Scene<'_> {
         Ok(format!("{} was frozen", fleet.homes[writer].name))
     }
 
-    /// Changes a customer's first loan, and waits until this home or else their writer shows it.
+    /// Changes a customer's first loan, and waits until this home or else the writer shows it.
     /// Returns its version.
     fn change_arrives(
         &self,
@@ -370,7 +361,7 @@ impl Scene<'_> {
         within(
             &format!("a change of {} at a gateway", customer.node.name),
             || {
-                let home = at.map_or_else(|| fleet.writer(customer.shard), Ok)?;
+                let home = at.map_or_else(|| fleet.writer(), Ok)?;
                 customer.read_at(&fleet.gateways[home], &self.key)?;
                 Ok((customer.ledger().loans[0].shown >= version).then_some(version))
             },
@@ -402,7 +393,7 @@ impl Scene<'_> {
         for customer in &self.customers {
             let mut lacking = String::new();
             let settled = within(&format!("the rest of {}", customer.node.name), || {
-                let writer = fleet.writer(customer.shard)?;
+                let writer = fleet.writer()?;
                 let shown = customer.read_at(&fleet.gateways[writer], &self.key)?;
                 let lent = customer.ledger().lent();
                 let purges = customer.hear_purges()?;
@@ -438,16 +429,10 @@ impl Scene<'_> {
             Ok(differing.is_empty().then_some(()))
         });
         self.note(equal.err().map(|what| format!("{what}: {differing:?}")));
-        let writers = (0..SHARDS)
-            .map(|shard| fleet.writer(shard))
-            .collect::<Result<Vec<_>, _>>()?;
+        let writer = fleet.writer()?;
         let customers = self.customers.iter().map(|customer| &customer.node);
 
-        for node in writers
-            .iter()
-            .map(|writer| &fleet.homes[*writer])
-            .chain(customers.clone())
-        {
+        for node in customers.clone().chain([&fleet.homes[writer]]) {
             self.note(
                 verified(&node.api())
                     .err()

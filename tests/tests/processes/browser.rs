@@ -6,7 +6,6 @@ mod assistant;
 mod bills;
 mod buying;
 mod company_page;
-mod company_shards;
 mod computed_answers;
 mod corrections;
 mod counter;

@@ -16,9 +16,9 @@ ip addr add 203.0.113.7/32 dev lo
 printf '203.0.113.7 shop.example wrong.example moved.example\n127.0.0.1 inside.example\n' > hosts
 mount --bind hosts /etc/hosts
 new='openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2'
-$new -subj /CN=root -keyout root.key -out root.pem
-$new -subj /CN=web -keyout web.key -out web.pem -CA root.pem -CAkey root.key -addext basicConstraints=CA:FALSE \
-    -addext subjectAltName=DNS:shop.example,DNS:moved.example,DNS:inside.example
+[ -e root.pem ] || $new -subj /CN=root -keyout root.key -out root.pem
+[ -e web.pem ] || $new -subj /CN=web -keyout web.key -out web.pem -CA root.pem -CAkey root.key \
+    -addext basicConstraints=CA:FALSE -addext subjectAltName=DNS:shop.example,DNS:moved.example,DNS:inside.example
 mkdir -p www/.well-known
 cd www
 exec python3 -uc '
@@ -68,13 +68,18 @@ pub fn web(world: &World) -> BackgroundCommand {
 /// The first call runs the calling test again in that network, and returns `None` once it has passed.
 /// There, it returns the folder that has `root.pem` and `www`.
 pub fn beside_site() -> Option<PathBuf> {
+    beside_site_in(|| World::new(Engine::Sled))
+}
+
+/// Like [`beside_site`], in a world that may already have `root.pem`, `web.pem`, `web.key` and `www`.
+pub fn beside_site_in(make_world: impl FnOnce() -> World) -> Option<PathBuf> {
     const FOLDER: &str = "ALLOD_TEST_WEB";
 
     if let Some(folder) = env::var_os(FOLDER) {
         return Some(folder.into());
     }
 
-    let world = World::new(Engine::Sled);
+    let world = make_world();
     let web = web(&world);
     let test = thread::current().name().unwrap().to_owned();
     let mut again = Command::new("nsenter");

@@ -12,7 +12,7 @@ mod recipients;
 mod restore;
 mod retention_wording;
 mod selling;
-mod shards;
+mod standby;
 mod webhooks;
 
 use std::{path::PathBuf, time::Duration};

@@ -4,7 +4,7 @@
 //! The archives are in `tests/homes`. Each is named after the commit whose program made it, and is
 //! never made again. `COMMIT-STORE.zip` holds the story that `make.py` describes, with what that
 //! program answered. [`plain`] describes `COMMIT.zip`, and `phone/older_home.rs` opens
-//! `COMMIT-phone.zip`.
+//! `COMMIT-phone.zip`. [`two_shards`] describes `COMMIT-shards.zip`.
 
 /// Makes a test of a scenario for each archive that is named, or else for all that hold the story.
 /// `redb_085e5124` stands for `085e5124-redb.zip`.
@@ -38,6 +38,7 @@ mod interruptions;
 mod other_formats;
 mod plain;
 mod secrets;
+mod two_shards;
 
 use std::fs;
 

@@ -22,7 +22,7 @@ use allod_harness::{
 use allod_page::{Computer, framework::Features};
 use serde_json::{Value, json};
 
-use super::{company_page::customer, cross_shard_commands::two_shards, rights_answers::asks};
+use super::{company_page::customer, rights_answers::asks};
 
 /// What each role is meant to have. It is written apart from the product's table, so that a wider
 /// role takes two edits.
@@ -877,29 +877,31 @@ fn a_tablet_elsewhere_trusts_the_certificate_and_signs_in_without_a_terminal() {
 }
 
 #[test]
-fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
+fn the_owner_sees_who_looked_until_the_customer_is_erased() {
     let postgres = Postgres::start();
     let world = World::new(Engine::Sled);
-    let ([shop, second], [_ana, ben, _cleo]) =
-        two_shards(&world, &Company::at(&world, &postgres.url()));
-    let his = id_of(&second, "Ben");
+    let shop = Company::at(&world, &postgres.url()).start_first_shard("shop");
+    let ben = customer(&world, &shop, "Ben", ["3 quai des Tanneurs", "Lyon"]);
+    let _ana = customer(&world, &shop, "Ana", ["12 rue Oberkampf", "Paris"]);
+    let _cleo = customer(&world, &shop, "Cleo", ["8 rue des Glycines", "Lyon"]);
+    let his = id_of(&shop, "Ben");
     let (stranger, _) = Tablet::at(&shop);
     let [mut sam, mut olga] =
         [("Sam", "serve"), ("Olga", "owner")].map(|(name, role)| stranger.hired(&shop, name, role));
     for clerk in [&mut sam, &mut olga] {
-        clerk.get(&crate::counter::serving(&id_of(&second, "Cleo")));
+        clerk.get(&crate::counter::serving(&id_of(&shop, "Cleo")));
     }
-    assert_eq!(sam.get(&format!("/shard/1/customers/{his}")).status, 200);
+    assert_eq!(sam.get(&format!("/customers/{his}")).status, 200);
     assert!(
         sam.send(
             "POST",
-            &format!("/shard/1/customers/{his}/values"),
+            &format!("/customers/{his}/values"),
             "purpose=delivery"
         )
         .body
         .contains("Tanneurs")
     );
-    assert_eq!(sam.get("/shard/1/data").status, 403);
+    assert_eq!(sam.get("/data").status, 403);
     assert_eq!(
         olga.send("POST", "/downloads", "purpose=delivery").status,
         200
@@ -907,8 +909,8 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
     assert_eq!(olga.send("POST", "/settings/copy", "").status, 200);
     let key = shop.create_key("till --scope read:delivery");
     assert_eq!(shop.gateway.lent_values(&key, &his)["city"], "Lyon");
-    second.read_lent("contact/me/city", "Ben").unwrap();
-    second.run("admin staff remove Sam");
+    shop.read_lent("contact/me/city", "Ben").unwrap();
+    shop.run("admin staff remove Sam");
     assert_eq!(sam.get("/").status, 403);
 
     let about_him = [
@@ -920,7 +922,7 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
     ];
     assert_eq!(audit(&shop, "--customer Ben"), about_him);
     assert_eq!(
-        audit(&second, "--by sam"),
+        audit(&shop, "--by sam"),
         [
             "Sam opened Ben",
             "Sam read Ben",
@@ -964,11 +966,11 @@ fn the_owner_sees_who_looked_on_any_shard_until_the_customer_is_erased() {
     );
 
     for right in ["access", "erase"] {
-        let request = asks(&ben, &second, right);
+        let request = asks(&ben, &shop, right);
         assert_eq!(
             olga.send(
                 "POST",
-                &format!("/shard/1/requests/{request}/reply"),
+                &format!("/requests/{request}/reply"),
                 "outcome=done"
             )
             .status,

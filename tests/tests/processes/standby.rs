@@ -71,7 +71,7 @@ fn a_company_goes_on_under_a_new_secret_with_new_keys_for_its_rows() {
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
     let mut shop = company.start_first_shard("shop");
-    let mut second = company.new_shard("second").started();
+    let mut second = company.standby(&shop, "second");
     let (ana, _) = customer(&world, &shop);
     let code = shop.run("code add")["id"].clone();
     let new_file = world.directory().join("new.secret");
@@ -92,10 +92,11 @@ fn a_company_goes_on_under_a_new_secret_with_new_keys_for_its_rows() {
     let old_vault = vault(&company.secret_file);
 
     shop.stop();
+    second.wait_for_takeover();
     assert_eq!(
         shop.expect_refusal(&replace).code,
         "conflict",
-        "the other shard runs"
+        "the standby has taken over"
     );
     second.stop();
     assert_eq!(
@@ -112,9 +113,8 @@ fn a_company_goes_on_under_a_new_secret_with_new_keys_for_its_rows() {
 
     std::fs::copy(&new_file, &company.secret_file).unwrap();
     shop.start();
-    second.start();
     goes_on(&ana, &shop, "Nîmes");
-    assert_eq!(second.items("code list")[0]["id"], code);
+    assert_eq!(shop.items("code list")[0]["id"], code);
     until("no bucket has its old key", 240, || {
         std::thread::sleep(std::time::Duration::from_secs(1));
         let new_vault = vault(&new_file);
@@ -339,4 +339,78 @@ fn a_database_that_went_back_stops_the_writer_and_the_standby_and_lets_neither_s
         ],
         [7, 7]
     );
+}
+
+#[test]
+fn a_printed_code_works_after_the_move_and_is_flagged_if_it_lacks_the_standby() {
+    let database = Postgres::start();
+    let world = World::new(Engine::Sled);
+    let company = Company::at(&world, &database.url());
+    let add = "code add --ask contact/me/city --purpose delivery";
+    let mut single = world.company("shop");
+    let before = single.run(add);
+    single.stop();
+
+    let mut shop = company.migrate_in(single).started();
+    until("it has seen itself serve", 60, || {
+        shop.items("code list")[0]["risk"] == "one-computer"
+    });
+    let both = shop.run(add);
+    assert_eq!(
+        (&both["shards"][0], &both["risk"]),
+        (&Value::from(0), &Value::Null)
+    );
+
+    let connects = |name: &str, code: &Value| {
+        let person = world.person(name);
+        person.run(&format!(
+            "peer accept {} --yes",
+            code["code"].as_str().unwrap()
+        ));
+        until("its answer arrives", 60, || {
+            person.items("peer list")[0]["number"].is_number()
+        });
+    };
+    connects("ana", &before);
+    let spare = company.standby(&shop, "spare");
+    shop.stop();
+    spare.wait_for_takeover();
+    connects("ben", &both);
+}
+
+#[test]
+fn a_new_writer_shuts_the_former_one_out_of_the_mirror_without_filling_it_again() {
+    let database = Postgres::start();
+    let world = World::new(Engine::Sled);
+    let company = Company::at(&world, &database.url());
+    let mut shop = company.start_first_shard("shop");
+    let _ana = customer(&world, &shop);
+    let url_file = company.url_file.display();
+    shop.run(&format!("admin mirror set --url-file {url_file}"));
+    until("the mirror is current", 60, || {
+        shop.run("admin mirror")["state"] == "current"
+    });
+
+    // The former writer got one commit further than its store knows. Filling again would mend this
+    // row.
+    let fence = || {
+        let position = database.sql("SELECT position FROM allod.writer");
+        position.parse::<i64>().unwrap()
+    };
+    let spare = company.standby(&shop, "spare");
+    shop.freeze();
+    database.sql("UPDATE allod.writer SET position = position + 1");
+    database.sql("UPDATE allod.held SET purpose = 'untouched'");
+    let former = fence();
+
+    spare.wait_for_takeover();
+    until("the fence has moved", 90, || {
+        spare.run("admin mirror")["state"] == "current" && fence() > former + 2
+    });
+    let untouched = "SELECT count(*) FROM allod.held WHERE purpose = 'untouched'";
+    assert_eq!(database.sql(untouched), "1");
+    shop.kill();
+
+    spare.run("admin mirror remove");
+    assert_eq!(database.sql("SELECT count(*) FROM allod.held"), "0");
 }

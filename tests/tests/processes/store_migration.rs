@@ -260,10 +260,7 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
         };
         let before = (files(&other.home), dump());
 
-        for (node, line) in [
-            (&other, "admin store move"),
-            (&joining, "admin store join --shard new"),
-        ] {
+        for (node, line) in [(&other, "admin store move"), (&joining, "admin store join")] {
             let outcome = node.run_text(&format!("{line} {named}"));
             assert!(
                 outcome.exit == exit && outcome.stderr.contains(words),
@@ -360,57 +357,27 @@ fn a_wrong_url_secret_version_or_home_changes_nothing() {
 }
 
 #[test]
-fn new_shards_get_a_number_each_and_a_backup_of_one_is_an_ordinary_home() {
+fn a_backup_of_a_shard_restores_to_an_ordinary_home() {
     let database = Postgres::start();
     let world = World::new(Engine::Sled);
     let company = Company::at(&world, &database.url());
-    let first = company.start_first_shard("shop");
-    let line = format!("admin store join {} --shard new --json", company.files());
-    let mut both = ["one", "two"].map(|name| world.uninitialised_node(name).spawn(&line));
-    let numbers = both
-        .each_mut()
-        .map(|join| join.next_json()["shard"].as_u64().unwrap());
-    assert!(numbers == [1, 2] || numbers == [2, 1], "{numbers:?}");
-
-    // An interrupted join is finished by repeating it.
-    database.sql(
-        "ALTER TABLE allod_store.shard ADD CONSTRAINT never CHECK (shard < 3 OR state <> 'ready')",
-    );
-    assert_eq!(world.uninitialised_node("third").run_text(&line).exit, 8);
-    assert!(
-        refused_start(&world.uninitialised_node("third"))
-            .attempt
-            .contains("allod admin store join")
-    );
-    database.sql("ALTER TABLE allod_store.shard DROP CONSTRAINT never");
-    let mut third = company.new_shard("third").started();
-    assert_eq!(
-        (
-            third.shard,
-            database
-                .sql("SELECT count(*) FROM allod_store.shard")
-                .as_str()
-        ),
-        (3, "4")
-    );
-
+    let mut shop = company.start_first_shard("shop");
     let ana = world.person("ana");
     let backup = world.directory().join("backup");
-    pair(&third, &ana);
-    lend(&ana, &third, "city", "Arles");
+    pair(&shop, &ana);
+    lend(&ana, &shop, "city", "Arles");
     assert!(
-        third
-            .run_text(&format!("backup create {}", backup.display()))
+        shop.run_text(&format!("backup create {}", backup.display()))
             .expect_success()
             .stdout_text()
-            .contains("only contains shard 3")
+            .contains("only contains shard 0")
     );
-    third.stop();
+    shop.stop();
     let mut back = world.uninitialised_node("back");
-    back.listen.clone_from(&third.listen);
+    back.listen.clone_from(&shop.listen);
     back.run_with_stdin(
         &format!("backup restore {} --no-passphrase", backup.display()),
-        &first.phrase,
+        &shop.phrase,
     )
     .expect_success();
     back.start();
@@ -545,30 +512,16 @@ fn a_damaged_row_is_blamed_on_the_database() {
     let mut shop = Company::at(&world, &database.url()).start_first_shard("shop");
     let _ = shop.create_key("crm --scope feed");
     shop.stop();
-    let flip = |table: &str| {
-        let last = "length(value) - 1";
-        let flipped = format!("set_byte(value, {last}, get_byte(value, {last}) # 1)");
-        database.sql(&format!(
-            "UPDATE allod_store.{table} SET value = {flipped} WHERE value <> ''"
-        ));
-    };
-    flip("sealed");
+    let last = "length(value) - 1";
+    let flipped = format!("set_byte(value, {last}, get_byte(value, {last}) # 1)");
+    database.sql(&format!(
+        "UPDATE allod_store.sealed SET value = {flipped} WHERE value <> ''"
+    ));
     let outcome = Outcome::from_command(&mut shop.daemon_command(), b"");
     assert!(
         outcome.exit == 7 && outcome.to_string().contains("allod admin store restored"),
         "{outcome}"
     );
-
-    flip("sealed");
-    flip("company");
-    shop.start();
-    until("doctor finds it", 60, || {
-        doctor(&shop)
-            .1
-            .iter()
-            .any(|id| id == "!node-database-damaged")
-    });
-    assert_eq!(doctor(&shop).0, 7);
 }
 
 #[test]

@@ -45,7 +45,7 @@ const CI: &[&str] = &[
     "test(routers::two_homes_behind_the_hardest_routers)",
     "test(mailed_letters::a_letter_goes_once_as_it_was_shown)",
     "test(mirror::a_purge_waits_for_a_locked_row)",
-    "test(gateway::shards::any_gateway_answers_for_any_customer)",
+    "test(gateway::standby::a_standby_answers_for_its_writer)",
 ];
 
 /// The unit tests that are too slow for CI.
@@ -184,10 +184,10 @@ pub static FULL: &[Group] = &[
     },
     Group {
         name: "postgres",
-        about: "The mirror, shards and standbys.",
+        about: "The mirror, and a store with standbys.",
         tests: &[
-            "test(/^(counter_shards|cross_shard_commands|gateway::shards|large_shard)::/)",
-            "test(/^(mirror|outside_secrets|shared_shard_settings|standby|store_migration)::/)",
+            "test(/^(gateway::standby|large_shard|older_home::two_shards)::/)",
+            "test(/^(mirror|outside_secrets|standby|store_migration)::/)",
         ],
         run: run_tests,
     },

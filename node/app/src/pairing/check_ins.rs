@@ -159,7 +159,7 @@ async fn fetch_card(
     let addresses = scanned.addresses_for(api.platform());
     let mut hosts = group_by_host_and_port(&addresses);
     if !hosts.is_empty() {
-        // The shard that answers gets the customer.
+        // An earlier version's shards share the new customers, by which of them answers.
         let first = rng().next_u32() as usize % hosts.len();
         hosts.rotate_left(first);
     }

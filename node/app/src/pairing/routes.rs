@@ -286,12 +286,6 @@ pub async fn confirm_words(
     id: InvitationId,
     words: WordsComparison,
 ) -> Reply<PairingView> {
-    if words == WordsComparison::Same
-        && let Some(before_confirming) = api.host.hooks.before_confirming
-    {
-        before_confirming(api, &id).await?;
-    }
-
     let pairing = api.output(command::Confirm { id, words }).await?;
     if pairing.is_returning && pairing.stage == PairingStage::Paired {
         // The pairing is done even if this fails.

@@ -2,10 +2,7 @@
 
 use std::time::Duration;
 
-use allod_core::{
-    relay::{allowance_proof::AllowanceProof, client::RelayClient},
-    system::wait_for_flag,
-};
+use allod_core::relay::{allowance_proof::AllowanceProof, client::RelayClient};
 use allod_protocol::{
     model::relay::{NamedBy, RelayUrl},
     peer::{
@@ -102,28 +99,4 @@ pub fn apply_relay_list(api: &Api, ours: &[Relay]) {
     let is_ours = |access: &_| ours.iter().any(|relay| relay.access() == *access);
     api.relays()
         .retain(|access| access.named_by == NamedBy::Others || is_ours(access));
-}
-
-/// Acts on the changes that other shards make to the company's relays. It returns at once without
-/// PostgreSQL.
-pub async fn follow_shared_relays(api: Api) {
-    if api.host.shard.is_none() {
-        return;
-    }
-
-    let mut shared = api.event_buffer().changes.subscribe_shared_items();
-    let mut known = None;
-    loop {
-        if let Ok(relays) = api.output(ManageRelays::List).await {
-            if known.as_ref() != Some(&relays) {
-                apply_relay_list(&api, &relays);
-            }
-            known = Some(relays);
-        }
-
-        tokio::select! {
-            Ok(()) = shared.changed() => {}
-            () = wait_for_flag(api.stopping()) => return,
-        }
-    }
 }

@@ -10,7 +10,6 @@ use super::lending::lend_right_values;
 use crate::{
     peers::resolve_petname,
     server::{Api, Reply, Routes, parse_page},
-    shards::OtherShards,
 };
 
 pub fn routes() -> Routes {
@@ -53,39 +52,24 @@ async fn preview_rectification(api: Api, request: PreviewRectification) -> Reply
     Ok(Items::single_page(api.output(preview).await?))
 }
 
-/// Handles `GET /v1/rights`, which lists rights requests, merged over all shards of a company.
-async fn list_rights(
-    api: Api,
-    others: OtherShards,
-    request: ListRights,
-) -> Reply<Items<RequestJson>> {
+/// Handles `GET /v1/rights`, which lists rights requests.
+async fn list_rights(api: Api, request: ListRights) -> Reply<Items<RequestJson>> {
     let ours = request
         .direction
         .map(|direction| direction == RequestDirection::Out);
     let page = parse_page(request.limit, request.after)?;
-    let is_waiting = request.waiting;
 
-    let own = if is_waiting {
-        api.answer(rights::ListWaiting(others.own_page(&page)))
-            .await?
+    let requests = if request.waiting {
+        api.answer(rights::ListWaiting(page)).await?
     } else {
-        let list = rights::ListRequests {
-            ours,
-            page: others.own_page(&page),
-        };
+        let list = rights::ListRequests { ours, page };
         match api.host.hooks.list_rights {
             Some(hook) => hook(&api, list).await?,
             None => api.answer(list).await?,
         }
     };
 
-    let is_by_due = is_waiting || ours == Some(false);
-    // Open requests to us come first, by their due date. All others follow, oldest first.
-    let order = |request: &RequestJson| {
-        let due = (is_by_due && request.next.is_some()).then_some(request.due);
-        (due.is_none(), due, request.asked)
-    };
-    Ok(others.merge_pages(&page, own, order).await)
+    Ok(requests)
 }
 
 /// Handles `GET /v1/rights/{id}`.

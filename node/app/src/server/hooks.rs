@@ -9,7 +9,6 @@ use allod_protocol::{
     exchanges::rights,
     model::{
         answer::MonthlyAnswers,
-        id::InvitationId,
         path::{Kind, Path, Selector},
         time::Timestamp,
     },
@@ -48,8 +47,6 @@ pub struct Hooks {
     pub backup_until: Option<BackupHook>,
     /// Runs before the addresses of an invitation that the user entered are dialled.
     pub before_dialling: Option<DialHook>,
-    /// Runs before the user says that the words of this pairing are the same.
-    pub before_confirming: Option<Hook<InvitationId>>,
     /// Whether none of a peer's addresses leads to another machine.
     pub are_addresses_local: Option<fn(&[String]) -> bool>,
     /// Turns any name of a peer into its petname, or refuses a name that could also mean another

@@ -5,18 +5,12 @@
 //! The server reads the whole body, within its size and time limits, before a handler runs. The
 //! body is wiped afterwards, since it may hold a passphrase or a value.
 
-use std::{
-    any::TypeId,
-    collections::BTreeMap,
-    str::FromStr,
-    sync::{Arc, Mutex},
-};
+use std::{str::FromStr, sync::Arc};
 
 use allod_api::{Operation, OrText, Word};
 use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::{PAGE_DEFAULT, PAGE_MAX},
-    system::locked,
 };
 use allod_protocol::{
     model::{
@@ -91,19 +85,6 @@ fn bad_body(error: serde_json::Error) -> Failure {
         why: error.to_string(),
     }
     .into()
-}
-
-/// Parses a request as the operation `O` without consuming it, for middleware that runs before the
-/// handler.
-pub fn peek_operation<O: Operation>(request: &Parts) -> Result<O, Failure> {
-    // An entry is made from the operation's schema, which is too slow to build for each request.
-    static ENTRIES: Mutex<BTreeMap<TypeId, Arc<OperationEntry>>> = Mutex::new(BTreeMap::new());
-    let entry = Arc::clone(
-        locked(&ENTRIES)
-            .entry(TypeId::of::<O>())
-            .or_insert_with(|| OperationEntry::for_operation::<O>("", "").into()),
-    );
-    parse_operation(&mut request.clone(), &entry)
 }
 
 /// Refuses each query parameter that its operation does not have.

@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use allod_api::{Items, MergedItems, Operation, Raw};
+use allod_api::{GatewayItems, Items, Operation, Raw};
 use allod_core::failure::Failure;
 use allod_protocol::{
     model::target::IS_PHONE_BUILD,
@@ -179,8 +179,8 @@ impl IntoAnswer<Raw> for Response {
     }
 }
 
-/// One shard's page is a whole company's page from which no shard is missing.
-impl<T: Serialize> IntoAnswer<MergedItems<T>> for Items<T> {
+/// The gateway's page only declares one more key, which is never present.
+impl<T: Serialize> IntoAnswer<GatewayItems<T>> for Items<T> {
     fn respond(self) -> Response {
         Json(self).into_response()
     }

@@ -30,7 +30,6 @@ use crate::{
         input::{parse_page, require_purpose},
         parse_optional_timestamp,
     },
-    shards::OtherShards,
 };
 
 pub fn routes() -> Routes {
@@ -133,30 +132,12 @@ async fn resolve_optional_peer(api: &Api, who: Option<String>) -> Reply<Option<S
 }
 
 /// Handles `GET /v1/proposals`.
-async fn list_proposals(
-    api: Api,
-    others: OtherShards,
-    request: ListProposals,
-) -> Reply<Items<ProposalJson>> {
+async fn list_proposals(api: Api, request: ListProposals) -> Reply<Items<ProposalJson>> {
     let state = request.state.map(Into::into);
     let peer = resolve_optional_peer(&api, request.who).await?;
     let page = parse_page(request.limit, request.after)?;
 
-    // A petname is valid only within one shard, so the others are not asked about it.
-    let others = if peer.is_some() {
-        OtherShards::default()
-    } else {
-        others
-    };
-    let own = api
-        .answer(terms::ListProposals {
-            peer,
-            state,
-            page: others.own_page(&page),
-        })
-        .await?;
-    let order = |proposal: &ProposalJson| proposal.at.to_string();
-    Ok(others.merge_pages(&page, own, order).await)
+    api.answer(terms::ListProposals { peer, state, page }).await
 }
 
 /// Handles `GET /v1/proposals/{id}`.

@@ -60,7 +60,6 @@ pub async fn ask_everybody(session: &Session, args: EverybodyArgs) -> CliResult 
         let dry_run_round = session.call(&request).await?;
         if dry_run_round.asked > 0 {
             eprint_lines(summary_lines(&dry_run_round));
-            session.warn_of_missing_shards();
             consent.confirm("ask-everybody-confirm").await?;
         }
     }
@@ -76,12 +75,7 @@ pub async fn ask_everybody(session: &Session, args: EverybodyArgs) -> CliResult 
         ));
     }
 
-    print_json_or_else(&answer, |round| print_lines(summary_lines(&round)))?;
-    if args.dry_run {
-        Ok(())
-    } else {
-        session.require_all_shards("ask-everybody-shards-missing")
-    }
+    print_json_or_else(&answer, |round| print_lines(summary_lines(&round)))
 }
 
 /// Polls until the round that `answer` describes has ended, and returns the last answer.

@@ -179,8 +179,7 @@ impl RawPages<'_> {
 
     /// Says that the listing is empty, or how to get the rest.
     fn finish_table(self, has_items: bool, empty_id: &str) -> CliResult {
-        // A shard that did not answer may have items.
-        if !has_items && self.session.client.missing().all().is_empty() {
+        if !has_items {
             print_message(empty_id)?;
         }
 
@@ -206,10 +205,6 @@ impl RawPages<'_> {
             text += &format!(",\"next\":{}", Value::from(next));
         }
 
-        let missing = self.session.client.missing().all();
-        if !missing.is_empty() {
-            text += &format!(",\"missing\":{}", Value::from(missing));
-        }
         print(&(text + "}"))
     }
 

@@ -1,28 +1,16 @@
-//! Routes under `/v1/downloads`. Each shard records its own customers' part of a file, under the
-//! same id.
+//! Routes under `/v1/downloads`.
 
 use allod_api::{
-    CustomerFileJson, DoneJson, DownloadCustomers, DownloadJson, DownloadRequest, DownloadRows,
-    ForgetDownload, Items, ListDownloads, ListedCustomerJson, ShowCustomerOrder, Time,
-    WrittenFileJson,
+    CustomerFileJson, DoneJson, DownloadCustomers, DownloadJson, ForgetDownload, Items,
+    ListDownloads, ListedCustomerJson, Time, WrittenFileJson,
 };
-use allod_app::{
-    server::{Api, Reply, Routes, bad_parameter},
-    shards::OtherShards,
-};
-use allod_client::ClientError;
-use allod_core::failure::Failure;
+use allod_app::server::{Api, Reply, Routes, bad_parameter};
 use allod_messages::{Lang, locale::Locale};
 use allod_protocol::{
-    back_office::downloads::{self, BeginDownload, DOWNLOADS_MAX, DownloadId, DownloadView},
-    model::{
-        id::{RelationshipId, join_first_ids},
-        refusal::Refusal,
-    },
+    back_office::downloads::{self, BeginDownload, DownloadId, DownloadView},
+    model::{id::RelationshipId, refusal::Refusal},
     step::command::Usage,
 };
-use itertools::Itertools;
-use serde::de::IgnoredAny;
 use strum::IntoEnumIterator;
 
 use super::{
@@ -30,10 +18,7 @@ use super::{
     roster::{CustomerFilter, Roster},
     rows::{build_filter, customer_row},
 };
-use crate::{
-    customers::{merge, sheet::Sheet},
-    shards::no_answer_from,
-};
+use crate::customers::sheet::Sheet;
 
 /// The most values of one lent column in a row of a file.
 const COLUMN_VALUES_MAX: usize = 10_000;
@@ -44,18 +29,12 @@ const CUSTOMERS_PER_BATCH: usize = 50;
 pub fn routes() -> Routes {
     routes!(
         "customers",
-        [
-            download_customers,
-            download_rows,
-            list_downloads,
-            forget_download
-        ]
+        [download_customers, list_downloads, forget_download]
     )
 }
 
 async fn download_customers(
     api: Api,
-    others: OtherShards,
     DownloadCustomers { body: request }: DownloadCustomers,
 ) -> Reply<CustomerFileJson> {
     let search = request.search.as_deref();
@@ -64,41 +43,17 @@ async fn download_customers(
     let locale = parse_locale(request.lang.as_deref())?;
 
     let customers = roster::lock_complete(&api).await?.find(&filter, api.now());
-    let mut remote_matches = others
-        .call_each(|_| Some(ShowCustomerOrder::new().search(search).purpose(purpose)))
-        .await;
-    remote_matches.retain(|(_, order)| order.found > order.unconnected);
-    let missing_shard = others.missing().first().copied();
-    if customers.is_empty() && remote_matches.is_empty() {
-        return Err(match missing_shard {
-            Some(shard) => no_answer_from(shard),
-            None => Refusal::NothingToDownload {}.into(),
-        });
+    if customers.is_empty() {
+        return Err(Refusal::NothingToDownload {}.into());
     }
 
     let id = DownloadId::random(&mut allod_platform::rng());
     let file = match request.file {
         Some(file) if !file.is_empty() => file,
-        _ => default_file_name(&locale, id, missing_shard),
+        _ => default_file_name(&locale, id),
     };
     let mut sheet = Sheet::new(locale);
     record_download(&api, id, &file, &filter, &customers, |row| sheet.add(&row)).await?;
-
-    let remote_request = DownloadRequest {
-        file: Some(file.clone()),
-        lang: None,
-        ..request
-    };
-    let remote_request = DownloadRows::new(id.to_full_string(), remote_request);
-    for (shard, _) in remote_matches {
-        let rows = others
-            .call(shard, &remote_request)
-            .await
-            .map_err(|error| shard_failure(shard, error))?;
-        for row in &rows.items {
-            sheet.add(row);
-        }
-    }
 
     let recorded = WrittenFileJson {
         download: id.to_full_string(),
@@ -120,44 +75,11 @@ fn parse_locale(code: Option<&str>) -> Reply<Locale> {
     Ok(Locale::new(lang))
 }
 
-/// A file name with the day and the download's id. It warns if a shard's customers are missing.
-fn default_file_name(locale: &Locale, id: DownloadId, missing_shard: Option<u8>) -> String {
-    let stem = match missing_shard {
-        Some(_) => locale.text("customers-file-stem-incomplete"),
-        None => locale.text("customers-file-stem"),
-    };
+/// A file name with the day and the download's id.
+fn default_file_name(locale: &Locale, id: DownloadId) -> String {
+    let stem = locale.text("customers-file-stem");
     let today = locale.day_ahead(0);
     format!("{stem}-{today}-{}.csv", id.short())
-}
-
-/// The failure of a download for which another shard did not return its rows.
-fn shard_failure(shard: u8, error: ClientError) -> Failure {
-    match error {
-        ClientError::Rejected(error) if error.id == "downloads-too-many" => {
-            Refusal::TooManyDownloads {
-                most: DOWNLOADS_MAX as u64,
-            }
-            .into()
-        }
-        _ => no_answer_from(shard),
-    }
-}
-
-async fn download_rows(
-    api: Api,
-    DownloadRows { id, body: request }: DownloadRows,
-) -> Reply<Items<ListedCustomerJson>> {
-    let filter = build_filter(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
-    let existing = api.output(downloads::ListDownloads).await?;
-    let id = DownloadId::parse(&id)
-        .filter(|id| existing.iter().all(|view| view.download.id != *id))
-        .ok_or_else(|| bad_parameter("id", "is not the whole id of a new download"))?;
-
-    let customers = roster::lock_complete(&api).await?.find(&filter, api.now());
-    let file = request.file.unwrap_or_default();
-    let mut rows = Vec::new();
-    record_download(&api, id, &file, &filter, &customers, |row| rows.push(row)).await?;
-    Ok(Items::single_page(rows))
 }
 
 /// Records that these customers are in a downloaded file, and passes the row of each to `add_row`.
@@ -198,36 +120,19 @@ async fn record_download(
     Ok(())
 }
 
-async fn list_downloads(
-    api: Api,
-    others: OtherShards,
-    _: ListDownloads,
-) -> Reply<Items<DownloadJson>> {
-    let parts = list_parts_by_shard(&api, &others)
-        .await?
-        .into_iter()
-        .map(|(_, part)| part);
-    Ok(Items::single_page(merge::join_downloads(parts)))
-}
-
-/// Lists the part of each download that each shard has recorded, with that shard's number.
-async fn list_parts_by_shard(api: &Api, others: &OtherShards) -> Reply<Vec<(u8, DownloadJson)>> {
-    let remote_lists = others.call_each(|_| Some(ListDownloads::new())).await;
-    let views = api.output(downloads::ListDownloads).await?;
+/// Lists the downloads. Those that must be deleted come first, and then the newest.
+async fn list_downloads(api: Api, _: ListDownloads) -> Reply<Items<DownloadJson>> {
+    let mut views = api.output(downloads::ListDownloads).await?;
+    views.sort_by_key(|view| (view.due_for.is_empty(), std::cmp::Reverse(view.download.at)));
     let named = views
         .iter()
         .flat_map(|view| view.due_for.iter().copied())
         .collect();
-    let roster = roster::lock_including(api, named).await?;
-
-    let mut all = Vec::new();
-    for view in views {
-        all.push((others.own_shard(), download_json(view, &roster)));
-    }
-    for (shard, list) in remote_lists {
-        all.extend(list.items.into_iter().map(|part| (shard, part)));
-    }
-    Ok(all)
+    let roster = roster::lock_including(&api, named).await?;
+    Ok(views
+        .into_iter()
+        .map(|view| download_json(view, &roster))
+        .collect())
 }
 
 fn download_json(view: DownloadView, roster: &Roster) -> DownloadJson {
@@ -247,39 +152,7 @@ fn download_json(view: DownloadView, roster: &Roster) -> DownloadJson {
     }
 }
 
-async fn forget_download(
-    api: Api,
-    mut others: OtherShards,
-    ForgetDownload { id }: ForgetDownload,
-) -> Reply<DoneJson> {
-    if !others.is_empty() {
-        let mut parts = list_parts_by_shard(&api, &others).await?;
-        parts.retain(|(_, part)| {
-            id.len() > DownloadId::PREFIX.len() && part.download.starts_with(&id)
-        });
-
-        let has_part = |shard| parts.iter().any(|(known, _)| *known == shard);
-        let ids = parts.iter().map(|(_, part)| part.download.clone());
-        if !ids.clone().all_equal() {
-            return Err(Refusal::Ambiguous {
-                beginning: id,
-                fits: join_first_ids(ids),
-            }
-            .into());
-        }
-
-        others.retain(has_part);
-        let is_forgotten_elsewhere = !others.forward_request::<IgnoredAny>().await.is_empty();
-        if !has_part(others.own_shard()) {
-            if is_forgotten_elsewhere {
-                return Ok(DoneJson::done());
-            }
-            if let Some(shard) = others.missing().first() {
-                return Err(no_answer_from(*shard));
-            }
-        }
-    }
-
+async fn forget_download(api: Api, ForgetDownload { id }: ForgetDownload) -> Reply<DoneJson> {
     // A half-forgotten download would miss revocations, so this goes on if the caller disconnects.
     let forgotten = api.run_to_completion(|api| async move {
         while !api.output(downloads::ForgetDownload(id.clone())).await? {}

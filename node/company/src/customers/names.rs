@@ -10,7 +10,6 @@ use allod_app::{
     index::with_index,
     relationships::overview::{read_lent_values, shown_today},
     server::{Api, Reply, Routes, bad_parameter},
-    shards::OtherShards,
 };
 use allod_messages::record_text::name_in;
 use allod_protocol::{
@@ -23,7 +22,6 @@ use allod_protocol::{
         tx::{StepResult, Tx},
     },
 };
-use futures::future::join;
 use itertools::Itertools;
 
 use super::{
@@ -103,11 +101,7 @@ async fn show_label(api: Api, ShowLabel { name, grant }: ShowLabel) -> Reply<Add
     })
 }
 
-async fn customer_names(
-    api: Api,
-    others: OtherShards,
-    request: ShowCustomerNames,
-) -> Reply<Items<KnownNameJson>> {
+async fn customer_names(api: Api, request: ShowCustomerNames) -> Reply<Items<KnownNameJson>> {
     if request.people.len() > PEOPLE_MAX {
         let why = format!("has more than {PEOPLE_MAX} ids");
         return Err(bad_parameter("people", &why));
@@ -116,13 +110,10 @@ async fn customer_names(
     let people: Option<Vec<_>> = people.map(|id| RelationshipId::parse(id)).collect();
     let people = people.ok_or_else(|| bad_parameter("people", "must be whole `c-` ids"))?;
 
-    let remote = others.forward_request::<Items<KnownNameJson>>();
-    let (own, remote) = join(local_names(&api, &people), remote).await;
-    let remote = remote.into_iter().flat_map(|(_, names)| names.items);
-    Ok(own?.into_iter().chain(remote).collect())
+    Ok(Items::single_page(local_names(&api, &people).await?))
 }
 
-/// The names of those of these people who are this shard's, and connected without one.
+/// The names of those of these people who connected without one.
 async fn local_names(api: &Api, people: &[RelationshipId]) -> Reply<Vec<KnownNameJson>> {
     let people = people.to_vec();
     let people = api.step(move |tx| filter_nameless(tx, people)).await?;

@@ -1,33 +1,28 @@
-//! Routes under `/v1/customers`. They are for a company, cover all its shards, and none reads all
-//! relationships.
+//! Routes under `/v1/customers`. They are for a company, and none reads all relationships.
 
-use std::{cmp::Reverse, collections::HashSet};
+use std::collections::HashSet;
 
 use allod_api::{
-    CustomerDeedJson, CustomerNewsJson, CustomerOrderJson, CustomerTableJson, DueRequestJson,
-    HeldPurgesJson, ListCustomers, ListedCustomerJson, OwnContactJson, ShowCustomerNews,
-    ShowCustomerOrder, Time,
+    CustomerDeedJson, CustomerNewsJson, CustomerTableJson, DueRequestJson, HeldPurgesJson,
+    ListCustomers, ListedCustomerJson, OwnContactJson, ShowCustomerNews, Time,
 };
 use allod_app::{
     index::with_index,
     relationships::overview::shown_today,
     server::{Api, Reply, Routes, input::parse_offset, parse_page},
-    shards::{MergedCursor, OtherShards},
 };
 use allod_protocol::{
     back_office::{audit, feed::RecentActivity, systems::System},
     exchanges::rights::Request,
-    model::{id::RelationshipId, purpose::Purpose},
+    model::id::RelationshipId,
     peer::case::{Case, CaseTable},
-    sharing::parcels::CountOpenOrders,
-    sharing::purges::ListPendingPurges,
+    sharing::{parcels::CountOpenOrders, purges::ListPendingPurges},
     step::{
         command::{Page, PeerState, PersonView, Usage},
         task::Task,
         tx::{StepError, Tx},
     },
 };
-use futures::future::join;
 use tokio::sync::OwnedMutexGuard;
 
 use super::{
@@ -35,8 +30,9 @@ use super::{
     roster::{CustomerFilter, Roster},
     rows::{build_filter, customer_row, unconnected_row},
 };
-use crate::customers::{merge, merge::NAMED_MAX};
 
+/// The most asks, requests or doubted customers that the news names.
+const NAMED_MAX: usize = 3;
 /// The most values of one lent column in a row of the table.
 const COLUMN_VALUES_MAX: usize = 5;
 
@@ -62,18 +58,14 @@ impl RosterWait {
 
 /// The routes of this module, and those of downloads, names and the queue.
 pub fn routes() -> Routes {
-    routes!("customers", [customer_table, customer_order, customer_news])
+    routes!("customers", [customer_table, customer_news])
         .merge(super::downloads::routes())
         .merge(super::names::routes())
         .merge(super::numbers::routes())
         .merge(super::queue::routes())
 }
 
-async fn customer_table(
-    api: Api,
-    others: OtherShards,
-    request: ListCustomers,
-) -> Reply<CustomerTableJson> {
+async fn customer_table(api: Api, request: ListCustomers) -> Reply<CustomerTableJson> {
     let mut filter =
         build_filter(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
     if request.shown {
@@ -83,18 +75,7 @@ async fn customer_table(
     filter.is_for_screen = request.shown;
     let Page { limit, after } = parse_page(request.limit, request.after.clone())?;
 
-    // `after` is either a position for each shard, or a plain offset.
-    let merged_after = if others.is_empty() {
-        None
-    } else {
-        after.as_deref()
-    };
-    let cursor = MergedCursor::parse(merged_after);
-    let skipped = if cursor.0.is_empty() {
-        parse_offset(after.as_deref())? as usize
-    } else {
-        0
-    };
+    let skipped = parse_offset(after.as_deref())? as usize;
 
     let searched_purpose = if filter.words.is_empty() {
         None
@@ -105,12 +86,8 @@ async fn customer_table(
         api.run(audit::RecordSearch(purpose)).await?;
     }
 
-    let mut table = if others.is_empty() {
-        let wait = RosterWait::from_so_far(request.so_far);
-        local_table(&api, &filter, wait, skipped, limit).await?
-    } else {
-        company_table(&api, &others, &request, &filter, cursor, skipped, limit).await?
-    };
+    let wait = RosterWait::from_so_far(request.so_far);
+    let mut table = local_table(&api, &filter, wait, skipped, limit).await?;
 
     // The count on a page beyond the last row would confirm a lent value, although its lender is
     // not notified of any use.
@@ -129,7 +106,7 @@ async fn lock_roster(api: &Api, wait: RosterWait) -> Reply<OwnedMutexGuard<Roste
     }
 }
 
-/// A page of this shard's customers. Those who have paired come first, and then those who are only
+/// A page of the customers. Those who have paired come first, and then those who are only
 /// in the company's own records.
 async fn local_table(
     api: &Api,
@@ -244,176 +221,6 @@ async fn search_unconnected(
     Ok((count, contacts.into_iter().map(unconnected_row).collect()))
 }
 
-/// A page of all shards' customers, which begins `skipped` rows after `cursor`. The order is
-/// settled before any value is read, so that only the customers on the page are notified of a use.
-async fn company_table(
-    api: &Api,
-    others: &OtherShards,
-    request: &ListCustomers,
-    filter: &CustomerFilter,
-    mut cursor: MergedCursor,
-    skipped: usize,
-    limit: usize,
-) -> Reply<CustomerTableJson> {
-    let own = others.own_shard();
-    let search = request.search.as_deref();
-    let purpose = request.purpose.as_deref();
-    let wait = RosterWait::from_so_far(request.so_far);
-
-    // Each shard first says when its next customers were last active.
-    let count = skipped + limit;
-    let order_request = |shard| {
-        let order = ShowCustomerOrder::new().search(search).purpose(purpose);
-        let order = order.shown(request.shown);
-        let start = offset_of(&cursor, shard);
-        Some(order.after(start).first(count).so_far(request.so_far))
-    };
-    let (order, mut orders) = join(
-        local_order(api, filter, wait, offset_of(&cursor, own), count),
-        others.call_each(order_request),
-    )
-    .await;
-    orders.push((own, order?));
-
-    // Then each shard returns only its rows of the page.
-    let shares = merge::split_page(&orders, skipped, limit);
-    let rows_on_page = |shard: u8| {
-        let (before_page, on_page) = shares.get(&shard).copied().unwrap_or_default();
-        let start = offset_of(&cursor, shard) + before_page;
-        start..start + on_page
-    };
-    let rows_request = |shard| {
-        let rows = rows_on_page(shard);
-        let list = ListCustomers::new()
-            .search(search)
-            .purpose(purpose)
-            .shown(request.shown)
-            .so_far(request.so_far);
-        (!rows.is_empty()).then(|| list.after(rows.start.to_string()).limit(rows.len()))
-    };
-    let own_rows = rows_on_page(own);
-    let (table, mut tables) = join(
-        local_table(api, filter, wait, own_rows.start, own_rows.len()),
-        others.call_each(rows_request),
-    )
-    .await;
-    tables.push((own, table?));
-
-    let missing = others.missing();
-    orders.retain(|(shard, _)| !missing.contains(shard));
-    let mut has_more = false;
-    let mut next_offsets = Vec::new();
-    for (shard, order) in &orders {
-        let end = rows_on_page(*shard).end;
-        has_more |= end < order.found;
-        next_offsets.push((*shard, end.to_string()));
-    }
-    cursor.0.extend(next_offsets);
-
-    let next = has_more.then(|| cursor.encode());
-    Ok(merge_tables(&orders, tables, next))
-}
-
-/// The number of a shard's rows that lie before this cursor.
-fn offset_of(cursor: &MergedCursor, shard: u8) -> usize {
-    let offset = cursor
-        .0
-        .get(&shard)
-        .and_then(|text| text.parse::<u32>().ok());
-    offset.unwrap_or(0) as usize
-}
-
-/// Makes one page from the shards' rows, the most recently active first. `orders` supplies the
-/// counts of the shards that have no row on it.
-fn merge_tables(
-    orders: &[(u8, CustomerOrderJson)],
-    tables: Vec<(u8, CustomerTableJson)>,
-    next: Option<String>,
-) -> CustomerTableJson {
-    let mut found = 0;
-    for (shard, order) in orders {
-        let table = tables.iter().find(|(known, _)| known == shard);
-        found += table.map_or(order.found, |(_, table)| table.found);
-    }
-
-    let mut items = Vec::new();
-    for (shard, table) in tables {
-        for mut item in table.items {
-            item.shard = Some(shard);
-            items.push(item);
-        }
-    }
-    merge::mark_shared_numbers(items.iter_mut().map(|item| &mut item.who));
-    items.sort_by_key(|item| {
-        let last_active = item.last.as_ref().map(|last| last.at).or(item.since);
-        (Reverse(last_active), item.shard)
-    });
-
-    CustomerTableJson {
-        next,
-        purposes: union_of_purposes(orders),
-        found,
-        partial: orders.iter().any(|(_, order)| order.partial),
-        unconnected: orders.iter().map(|(_, order)| order.unconnected).sum(),
-        items,
-    }
-}
-
-/// The purposes that any shard names, each once, in the order of [`Purpose::all`].
-fn union_of_purposes(orders: &[(u8, CustomerOrderJson)]) -> Vec<String> {
-    let lent_for: HashSet<_> = orders
-        .iter()
-        .flat_map(|(_, order)| &order.purposes)
-        .map(String::as_str)
-        .collect();
-    Purpose::all()
-        .filter(|purpose| lent_for.contains(purpose))
-        .map(str::to_owned)
-        .collect()
-}
-
-async fn customer_order(api: Api, request: ShowCustomerOrder) -> Reply<CustomerOrderJson> {
-    let mut filter =
-        build_filter(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
-    if request.shown {
-        let roster = lock_roster(&api, RosterWait::from_so_far(request.so_far)).await?;
-        roster.match_lent_names(&mut filter, api.now());
-    }
-    let wait = RosterWait::from_so_far(request.so_far);
-    let skipped = request.after.unwrap_or(0);
-    let count = request.first.unwrap_or(0);
-    local_order(&api, &filter, wait, skipped, count).await
-}
-
-/// Counts this shard's matching customers, and lists when `count` of them were last active. It
-/// reads no value.
-async fn local_order(
-    api: &Api,
-    filter: &CustomerFilter,
-    wait: RosterWait,
-    skipped: usize,
-    count: usize,
-) -> Reply<CustomerOrderJson> {
-    let (unconnected_count, _) = search_unconnected(api, filter, 0, 0).await?;
-    let roster = lock_roster(api, wait).await?;
-    let now = api.now();
-    let (paired_count, people) = roster.find_first(filter, now, skipped.saturating_add(count));
-
-    // Unconnected customers have the time 0, which sorts them last.
-    let paired_times = people
-        .iter()
-        .map(|id| roster.people[id].changed_at.as_millis());
-    let times = paired_times.chain(std::iter::repeat_n(0, unconnected_count));
-
-    Ok(CustomerOrderJson {
-        found: paired_count + unconnected_count,
-        unconnected: unconnected_count,
-        partial: roster.is_partial(),
-        purposes: roster.purposes(now),
-        changed: times.skip(skipped).take(count).collect(),
-    })
-}
-
 /// Finds the company's systems that hold up the confirmation of purges, if any do.
 fn find_held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
     const PURGES_CHECKED_MAX: usize = 100;
@@ -441,14 +248,9 @@ fn find_held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError
     }))
 }
 
-async fn customer_news(
-    api: Api,
-    others: OtherShards,
-    request: ShowCustomerNews,
-) -> Reply<CustomerNewsJson> {
+async fn customer_news(api: Api, request: ShowCustomerNews) -> Reply<CustomerNewsJson> {
     let wait = RosterWait::from_so_far(request.so_far);
-    let (own, remote) = join(local_news(&api, wait), others.forward_request()).await;
-    Ok(remote.into_iter().fold(own?, merge::add_news))
+    local_news(&api, wait).await
 }
 
 /// Lists some of the customers who have an open rights request.
@@ -462,7 +264,7 @@ fn list_requesters(tx: &mut Tx<'_>) -> Result<Vec<RelationshipId>, StepError> {
         .collect())
 }
 
-/// The recent activity of this shard's customers, their counts, and the cases that wait for the
+/// The recent activity of the customers, their counts, and the cases that wait for the
 /// company.
 async fn local_news(api: &Api, wait: RosterWait) -> Reply<CustomerNewsJson> {
     let activities = api.output(RecentActivity).await?;
@@ -514,7 +316,6 @@ async fn local_news(api: &Api, wait: RosterWait) -> Reply<CustomerNewsJson> {
             request: request.to_full_string(),
             who: roster.name_of(*id),
             due: Time(*due),
-            shard: None,
         });
 
     let deeds = activities.iter().map(|activity| CustomerDeedJson {

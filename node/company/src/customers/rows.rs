@@ -81,7 +81,6 @@ pub fn customer_row(roster: &Roster, view: &PersonView, column_max: usize) -> Li
         state: Some(view.state.into()),
         since: Some(Time(view.since)),
         contact: None,
-        shard: None,
         paused: view.is_paused,
         lent: view
             .grants
@@ -121,7 +120,6 @@ pub fn unconnected_row((record, fields): (String, Value)) -> ListedCustomerJson 
         state: None,
         since: None,
         contact: Some(OwnContactJson { record, fields }),
-        shard: None,
         paused: false,
         lent: Vec::new(),
         lapsed: Vec::new(),

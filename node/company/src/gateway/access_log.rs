@@ -2,7 +2,7 @@
 //!
 //! Log lines and labels name the call's route as it is declared, and never its path, query or body.
 //! Calls without a valid key share one line a minute. Only the gateway that the program called does
-//! this, and no shard to which it forwards the call.
+//! this, and not the writer to which it forwards the call.
 
 use std::{
     sync::{Arc, Mutex, OnceLock},

@@ -5,10 +5,7 @@ use allod_api::{
     AddKey, AddSystem, AddedKeyJson, AddedSystemJson, ChangeWebhook, ChangedWebhookJson, DoneJson,
     Items, KeyJson, ListKeys, ListSystems, RemoveKey, RemoveSystem, SystemJson, Time,
 };
-use allod_app::{
-    server::{Api, Reply, Routes, parse_optional_timestamp},
-    shards::OtherShards,
-};
+use allod_app::server::{Api, Reply, Routes, parse_optional_timestamp};
 use allod_core::failure::NodeRefusal;
 use allod_daemon::HasNode;
 use allod_protocol::{
@@ -42,16 +39,8 @@ pub fn routes() -> Routes {
     )
 }
 
-async fn key_list(api: Api, others: OtherShards, _: ListKeys) -> Reply<Items<KeyJson>> {
-    let mut keys = Items::<KeyJson>::single_page(api.output(api_keys::ListKeys).await?);
-
-    let remote_lists = others.forward_request::<Items<KeyJson>>().await;
-    for remote in remote_lists.into_iter().flat_map(|(_, list)| list.items) {
-        if let Some(local) = keys.items.iter_mut().find(|local| local.key == remote.key) {
-            local.last_use = local.last_use.max(remote.last_use);
-        }
-    }
-    Ok(keys)
+async fn key_list(api: Api, _: ListKeys) -> Reply<Items<KeyJson>> {
+    Ok(Items::single_page(api.output(api_keys::ListKeys).await?))
 }
 
 async fn key_add(api: Api, request: AddKey) -> Reply<AddedKeyJson> {
@@ -88,7 +77,7 @@ async fn key_remove(api: Api, RemoveKey { id }: RemoveKey) -> Reply<KeyJson> {
     Ok(api.output(api_keys::RemoveKey(id)).await?.into())
 }
 
-async fn system_list(api: Api, others: OtherShards, _: ListSystems) -> Reply<Items<SystemJson>> {
+async fn system_list(api: Api, _: ListSystems) -> Reply<Items<SystemJson>> {
     let views = api.output(systems::ListSystems).await?;
     let attempts = api.state::<webhook::AttemptStats>();
     let failures: Vec<_> = views
@@ -100,21 +89,6 @@ async fn system_list(api: Api, others: OtherShards, _: ListSystems) -> Reply<Ite
         system.webhook_failed = failure;
     }
 
-    let remote_lists = others.forward_request::<Items<SystemJson>>().await;
-    for remote in remote_lists.into_iter().flat_map(|(_, list)| list.items) {
-        let known = systems
-            .items
-            .iter_mut()
-            .find(|known| known.system == remote.system);
-        match known {
-            Some(known) => {
-                known.behind = known.behind.saturating_add(remote.behind);
-                known.webhook_failed = known.webhook_failed.or(remote.webhook_failed);
-                known.oldest = known.oldest.into_iter().chain(remote.oldest).min();
-            }
-            None => systems.items.push(remote),
-        }
-    }
     Ok(systems)
 }
 

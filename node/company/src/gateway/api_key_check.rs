@@ -1,7 +1,7 @@
 //! Checks the API key of a call to the gateway, and that the key has the route's scope.
 //!
-//! The engine looks the key up by the hash of its secret. A node without its shard's lease asks a
-//! shard's writer to do that.
+//! The engine looks the key up by the hash of its secret. A node without its shard's lease asks the
+//! writer to do that.
 
 use allod_app::server::{Api, ApiError};
 use allod_core::failure::{Failure, NodeRefusal};
@@ -20,7 +20,7 @@ use super::{
     caller::Caller,
     connection_limits::{Pool, Slot},
 };
-use crate::shards::{HasShards, remote_key_lookup};
+use crate::standby::{WriterClient, key_lookup};
 
 /// Lookups for anonymous connections that may wait for the engine at once. Its queue stays free for
 /// everybody else.
@@ -62,9 +62,9 @@ impl ApiKeyCheck {
         };
 
         let lease = &self.api.node().lease;
-        let key = match self.api.shards() {
-            Some(shards) if slot.is_some() && lease.confirm().is_err() => {
-                remote_key_lookup::look_up(shards, authorization).await?
+        let key = match WriterClient::of(&self.api) {
+            Some(writer) if slot.is_some() && lease.confirm().is_err() => {
+                key_lookup::look_up(writer, authorization).await?
             }
             _ => tokio::select! {
                 biased;

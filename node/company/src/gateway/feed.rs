@@ -9,7 +9,7 @@ use allod_core::system::wait_for_flag;
 use allod_protocol::{
     back_office::{
         api_keys::UseKey,
-        feed::{ListPeople, ReadFeed, positions::Positions},
+        feed::{ListPeople, ReadFeed, cursor_text},
         systems::ConfirmProgress,
     },
     model::{id::RelationshipId, refusal::Refusal},
@@ -65,17 +65,18 @@ pub async fn list_people(
 /// caller asks.
 pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Reply<FeedJson> {
     let FeedQuery { after, limit, wait } = FeedQuery::parse(request)?;
-    // A home that was restored from one shard's backup gets the cursors of the whole company.
-    let is_merged_cursor = after
-        .as_ref()
-        .is_some_and(|after| after.single_cursor().is_none());
-    let after = after.and_then(|after| after.single_cursor());
+    let shard = api.shard().unwrap_or(0);
+    let position = after.map(|text| cursor_text::parse(shard, &text));
+    let (after, is_foreign) = match position.transpose()? {
+        Some(own) => (own, own.is_none()),
+        None => (None, false),
+    };
 
     let mut feed_changes = api.event_buffer().changes.subscribe_feed();
     let deadline = Instant::now() + wait;
     loop {
         let page = api.output(ReadFeed { after, limit }).await?;
-        let restarted = page.is_restarted || is_merged_cursor;
+        let restarted = page.is_restarted || is_foreign;
         let is_empty = page.people.is_empty() && !restarted;
         let has_moved = is_empty
             && tokio::select! {
@@ -93,7 +94,7 @@ pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Re
                     person: id.to_full_string(),
                     customer,
                 });
-            let cursor = page.cursor.to_string();
+            let cursor = cursor_text::format(shard, page.cursor);
             return Ok(FeedJson {
                 items: items.collect(),
                 cursor,
@@ -110,11 +111,8 @@ pub async fn read_feed(api: Api, caller: Caller, request: GatewayReadFeed) -> Re
 /// Confirms that the caller's system has processed the feed up to a cursor.
 pub async fn done(api: Api, caller: Caller, request: GatewayDone) -> Reply<FeedConfirmedJson> {
     let system = caller.require_system()?;
-    let cursor = request
-        .cursor
-        .parse::<Positions>()?
-        .single_cursor()
-        .ok_or(Refusal::OldCursor {})?;
+    let shard = api.shard().unwrap_or(0);
+    let cursor = cursor_text::parse(shard, &request.cursor)?.ok_or(Refusal::OldCursor {})?;
 
     api.run(ConfirmProgress {
         system: system.clone(),

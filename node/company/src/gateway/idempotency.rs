@@ -1,6 +1,6 @@
 //! Runs a call with an `Idempotency-Key` only once, as the IETF's draft of that header describes.
 //!
-//! This layer comes directly before the handlers, so it runs at the shard that makes the change.
+//! This layer comes directly before the handlers, so it runs at the node that makes the change.
 //! The engine writes the call's row together with that change. A call without a row has therefore
 //! changed nothing, however it ended, and may run again. Only the shard's one writer gets here, so
 //! the calls in progress are tracked in its memory.

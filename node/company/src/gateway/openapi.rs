@@ -40,11 +40,10 @@ const API_DESCRIPTION: &str = "A company's programs call this with `Authorizatio
     person is named by the whole `c-` id. Times are RFC 3339, UTC. A body has 1 MiB at most. \
     Except in an invoice, `maxLength` counts the bytes of UTF-8. A member that is `null` means \
     the same as an absent one. Later versions may add keys to an answer, and words to a list of \
-    known words. If the company has several shards, which is experimental, any gateway answers for \
-    all of them.";
+    known words.";
 const ERROR_DESCRIPTION: &str = "Why it was not done. 400 wrong usage, 401 no valid key, 403 the key lacks \
     the scope or nothing is lent, 404 not found, 409 conflict, 413 too large, 500 failed, 503 try \
-    again after `Retry-After`, also if the customer's shard is down. For an `Idempotency-Key`: \
+    again after `Retry-After`, also if a standby has no writer. For an `Idempotency-Key`: \
     409 the first call is under way, 410 it was carried out and its answer is gone, 422 it had \
     another request, 429 too many are remembered";
 const IDEMPOTENCY_KEY_DESCRIPTION: &str = "A name for this call, such as a UUID. For 24 hours, repeating the call \

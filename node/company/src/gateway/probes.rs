@@ -13,7 +13,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 
-use crate::shards::HasShards;
+use crate::standby::WriterClient;
 
 /// The response, if the request is a probe.
 pub fn answer_if_probe<B>(api: &Api, request: &Request<B>) -> Option<Response> {
@@ -38,9 +38,7 @@ fn is_ready(api: &Api) -> bool {
     let node = api.node();
     if node.lease.is_standby() {
         node.lease.database_outage().is_none()
-            && api
-                .shards()
-                .is_some_and(|shards| !shards.reachable().is_empty())
+            && WriterClient::of(api).is_some_and(|writer| writer.is_reachable())
     } else {
         node.lease.confirm().is_ok() && node.gate.is_unlocked.load(Ordering::Relaxed)
     }

@@ -10,10 +10,7 @@ use super::{
     api_key_check::require_scope, connect, feed, idempotency, metrics, openapi, parcels, people,
     rights, selling, threads,
 };
-use crate::{
-    codes,
-    shards::router::{Port, add_shard_routing},
-};
+use crate::{codes, standby::forwarding};
 
 /// The one path that needs no key.
 pub const OPENAPI_PATH: &str = "/v1/openapi.json";
@@ -88,11 +85,14 @@ pub fn build_router(api: Api) -> Router {
         .with_state(api)
 }
 
-/// Puts the check of the scope, the choice of a shard and idempotency in front of these routes.
+/// Puts the check of the scope, a standby's forwarding and idempotency in front of these routes.
 fn add_layers(routes: Routes, scope: &'static str, api: &Api) -> Routes {
-    // The layer that is added last runs first, so no shard is asked before the scope is checked.
-    let routes = idempotency::add_layer(routes, api);
-    let mut routes = add_shard_routing(routes, api, Port::Gateway);
+    // The layer that is added last runs first, so nothing is forwarded before the scope is checked.
+    let mut routes = idempotency::add_layer(routes, api);
+    // Each node reports its own metrics, also without the lease.
+    if scope != "metrics" {
+        routes = forwarding::add_layer(routes, api);
+    }
     let scope_check = middleware::map_request_with_state(scope, require_scope);
     routes.router = routes.router.route_layer(scope_check);
     routes
@@ -114,8 +114,6 @@ async fn reject_unknown_method(uri: Uri) -> ApiError {
 
 #[cfg(test)]
 mod tests {
-    use allod_api::Routing;
-
     use super::*;
 
     #[test]
@@ -172,29 +170,6 @@ mod tests {
     fn each_operation_is_stable() {
         for route in declared_routes() {
             assert!(route.is_stable, "{} {}", route.method, route.path);
-        }
-    }
-
-    #[test]
-    fn each_operation_about_a_customer_a_pairing_or_selling_names_its_shards() {
-        let routes = routes_by_scope()
-            .into_iter()
-            .map(|(_, routes)| routes)
-            .chain([crate::selling::routes::routes()]);
-        for route in routes
-            .flat_map(|routes| routes.entries)
-            .map(|entry| entry.route)
-        {
-            let is_named = match Vec::from_iter(route.path.split('/').skip(2))[..] {
-                ["people", "{person}", ..] => matches!(route.routing, Routing::Customer),
-                ["parcels", ..] => matches!(route.routing, Routing::Parcel),
-                ["pairings", ..] => matches!(route.routing, Routing::Pairing),
-                ["received-quote-requests" | "offers" | "selling", ..] => {
-                    matches!(route.routing, Routing::Selling(_))
-                }
-                _ => true,
-            };
-            assert!(is_named, "{} {}", route.method, route.path);
         }
     }
 }

@@ -1,13 +1,13 @@
 //! Serves the gateway's port, and answers only probes and calls that carry an API key.
 //!
 //! The key is checked before a body is read, so an anonymous caller costs one connection and one
-//! lookup. The company's other nodes authenticate with a credential of their own. Each answer to an
+//! lookup. A standby that forwards a call also shows a credential of its own. Each answer to an
 //! anonymous caller ends its connection, so only one that has shown a key can stay idle for long.
 
 use std::{sync::Arc, time::Duration};
 
 use allod_api::{GatewayMetrics, KeyJson, Operation};
-use allod_app::server::{Api, FromShard};
+use allod_app::server::Api;
 use allod_core::{
     failure::Failure,
     limits::SHUTDOWN_TIMEOUT,
@@ -44,12 +44,11 @@ use crate::{
         connection_limits::{ConnectionLimits, Pool, Slot},
         idempotency::remove_expired_forever,
         listener::{AcceptedConnection, Listener},
-        probes, router, shard_control, webhook,
+        probes, router, webhook,
     },
     gateway_errors::{error_response, rewrite_error},
-    shards::{
-        CONTROL_PREFIX, CREDENTIAL_HEADER, HasShards, RECOGNISED_HEADER, balancing,
-        remote_key_lookup,
+    standby::{
+        CREDENTIAL_HEADER, RECOGNISED_HEADER, WriterClient, forwarding::Forwarded, key_lookup,
     },
 };
 
@@ -61,15 +60,14 @@ const IDLE_MAX: Duration = Duration::from_secs(120);
 struct Server {
     api: Api,
     router: Router,
-    control_router: Router,
     keys: ApiKeyCheck,
     log: AccessLog,
     client_limits: ClientLimits,
 }
 
 /// Answers calls and delivers webhooks until the node stops, then gives open calls a moment to
-/// finish. `control` is the router of the control API, for the company's other nodes.
-pub async fn serve(listener: Listener, api: Api, control: Router) {
+/// finish.
+pub async fn serve(listener: Listener, api: Api) {
     let mut tasks = spawn_background_tasks(&listener, &api);
     let router = router::build_router(api.clone());
     let pace = ClientLimits {
@@ -84,7 +82,6 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
         log,
         api,
         router,
-        control_router: control,
         client_limits: pace,
     });
     let limits = ConnectionLimits::default();
@@ -118,28 +115,24 @@ pub async fn serve(listener: Listener, api: Api, control: Router) {
     let _ = timeout(SHUTDOWN_TIMEOUT, open_calls_end).await;
 }
 
-/// Announces the gateway to the other shards, and starts the tasks that reload its certificate,
-/// count its customers and deliver webhooks.
+/// Announces the gateway to standbys, and starts the tasks that reload its certificate and deliver
+/// webhooks.
 fn spawn_background_tasks(listener: &Listener, api: &Api) -> Vec<JoinHandle<()>> {
     let url = listener.announced_url();
-    let shards = api.shards().cloned();
-    if let Some(shards) = &shards {
-        shards.announce(url.clone(), listener.certificate_hash());
+    let writer = WriterClient::of(api).cloned();
+    if let Some(writer) = &writer {
+        writer.announce(url.clone(), listener.certificate_hash());
     }
     listener.register_certificate(api);
 
-    // The company's other nodes trust only the certificate that was announced.
+    // Standbys trust only the certificate that was announced.
     let announce_certificate = move |hash| {
-        if let Some(shards) = &shards {
-            shards.announce(url.clone(), Some(hash));
+        if let Some(writer) = &writer {
+            writer.announce(url.clone(), Some(hash));
         }
     };
     let reloading = listener.reload_on_signal(api, "gateway", announce_certificate);
     let mut tasks = vec![tokio::spawn(reloading)];
-
-    if api.shards().is_some() {
-        tasks.push(tokio::spawn(balancing::publish_count_forever(api.clone())));
-    }
 
     let delivering = webhook::deliver_forever(Arc::clone(api.node()), api.state(), api.state());
     tasks.push(tokio::spawn(delivering));
@@ -194,28 +187,23 @@ impl Server {
         }
     }
 
-    /// Answers a call of a program, or of another node of the company if it shows a credential.
+    /// Answers a call of a program, or one that a standby forwards if it shows a credential.
     async fn answer(self: Arc<Self>, mut request: Request<Incoming>, slot: Arc<Slot>) -> Response {
-        let Some((shards, credential)) = self
-            .api
-            .shards()
-            .zip(request.headers().get(CREDENTIAL_HEADER))
-        else {
+        let credential = request.headers().get(CREDENTIAL_HEADER);
+        let Some((writer, credential)) = WriterClient::of(&self.api).zip(credential) else {
             let logged_call = self.log.begin(&mut request);
             return logged_call.finish(self.answer_in_span(request, Some(&slot)).await);
         };
 
         // A call that was meant for another process must not be forwarded, or it might come back.
-        if !shards.accepts_credential(credential) {
+        if !writer.accepts_credential(credential) {
             return with_connection_close(error_response(Refusal::Unauthorized {}));
         }
 
-        request.extensions_mut().insert(FromShard);
+        request.extensions_mut().insert(Forwarded);
         let mut response = if !slot.promote(Pool::Nodes) {
             with_connection_close(error_response(Refusal::Busy {}))
-        } else if request.uri().path().starts_with(CONTROL_PREFIX) {
-            shard_control::answer(request, self.control_router.clone(), self.client_limits).await
-        } else if request.uri().path() == remote_key_lookup::PATH {
+        } else if request.uri().path() == key_lookup::PATH {
             match self.keys.authenticate(request.headers(), None).await {
                 Ok(caller) => Json(KeyJson::from(caller.key)).into_response(),
                 Err(failure) => error_response(failure),

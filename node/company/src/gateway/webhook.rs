@@ -346,7 +346,6 @@ pub async fn deliver_forever(
 ) {
     let events = Arc::clone(&node.event_buffer);
     let mut feed = events.changes.subscribe_feed();
-    let mut shared_items = events.changes.subscribe_shared_items();
     let mut dispatcher = Dispatcher {
         reach: allowed_reach(&node),
         deliveries: BTreeMap::new(),
@@ -369,7 +368,6 @@ pub async fn deliver_forever(
             }
             () = sleep_until(wake_at) => {}
             () = changed.0.notified() => {}
-            Ok(()) = shared_items.changed() => sleep(POLL_PAUSE).await,
             Some(Ok(attempt)) = dispatcher.running.join_next() => {
                 attempts.record(attempt.webhook_id, attempt.result);
                 dispatcher.finish_attempt(&node, attempt).await;

@@ -49,7 +49,7 @@ fn specific_advice(id: &str) -> Option<&'static str> {
         "node-bad-body" | "node-bad-parameter" => CHECK_SCHEMA,
         "node-no-method" => "one of the methods in the header Allow",
         "node-gateway-away" | "node-gateway-shard-away" => RETRY_LATER,
-        "node-outcome-unknown" | "node-company-unconfirmed" => {
+        "node-outcome-unknown" => {
             "repeat the call if it had an Idempotency-Key; otherwise look first whether it was \
              carried out"
         }

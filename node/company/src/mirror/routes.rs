@@ -1,27 +1,11 @@
 //! Routes that set, show and remove a company's mirror.
 
-use std::time::Duration;
-
-use allod_api::{
-    ListSystems, MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, SetMirror, ShowMirror,
-};
-use allod_app::{
-    server::{Api, Reply, Routes},
-    shards::OtherShards,
-};
+use allod_api::{MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, SetMirror, ShowMirror};
+use allod_app::server::{Api, Reply, Routes};
 use allod_core::doctor::Check;
-use allod_protocol::{
-    back_office::{mirror::DatabaseUrl, systems::MIRROR},
-    model::refusal::Refusal,
-};
-use itertools::Itertools;
+use allod_protocol::{back_office::mirror::DatabaseUrl, model::refusal::Refusal};
 
 use super::database::OldCopies;
-
-/// How often, and with which pause, a removal asks the other shards whether they have emptied their
-/// rows.
-const LEAVING_POLLS: u32 = 10;
-const LEAVING_PAUSE: Duration = Duration::from_millis(500);
 
 /// The routes of this module.
 pub fn routes() -> Routes {
@@ -51,49 +35,17 @@ pub async fn check_mirror(api: &Api) -> Option<Check> {
     })
 }
 
-/// Probes the mirror's database, and merges that status with those of the other shards.
-async fn company_status(api: &Api, others: &OtherShards) -> Reply<MirrorJson> {
-    let local = super::probe_status(api)
-        .await?
-        .ok_or(Refusal::NoMirror {})?;
-    let remote = others.call_each(|_| Some(ShowMirror::new())).await;
-    Ok(remote
-        .into_iter()
-        .map(|(_, part)| part)
-        .fold(local, MirrorJson::merge))
+/// Probes the mirror's database. It refuses if there is no mirror.
+async fn status(api: &Api) -> Reply<MirrorJson> {
+    let status = super::probe_status(api).await?;
+    Ok(status.ok_or(Refusal::NoMirror {})?)
 }
 
-/// Gives the other shards some seconds to leave the mirror, and returns those that are not known to
-/// have.
-async fn wait_for_shards_to_leave(others: &OtherShards) -> Vec<u8> {
-    let mut leaving = Vec::new();
-    for _ in 0..LEAVING_POLLS {
-        leaving.clear();
-        for (shard, systems) in others.call_each(|_| Some(ListSystems::new())).await {
-            if systems.items.iter().any(|entry| entry.system == MIRROR) {
-                leaving.push(shard);
-            }
-        }
-
-        if leaving.is_empty() {
-            break;
-        }
-        tokio::time::sleep(LEAVING_PAUSE).await;
-    }
-
-    leaving
-        .into_iter()
-        .chain(others.missing())
-        .sorted()
-        .dedup()
-        .collect()
+async fn show_mirror(api: Api, _: ShowMirror) -> Reply<MirrorJson> {
+    status(&api).await
 }
 
-async fn show_mirror(api: Api, others: OtherShards, _: ShowMirror) -> Reply<MirrorJson> {
-    company_status(&api, &others).await
-}
-
-async fn set_mirror(api: Api, others: OtherShards, request: SetMirror) -> Reply<MirrorJson> {
+async fn set_mirror(api: Api, request: SetMirror) -> Reply<MirrorJson> {
     let url = DatabaseUrl(request.url);
     let old_copies = OldCopies::from_are_gone(request.copies_are_gone);
     let left_copies = api
@@ -102,15 +54,11 @@ async fn set_mirror(api: Api, others: OtherShards, request: SetMirror) -> Reply<
 
     Ok(MirrorJson {
         left_copies: left_copies.then_some(true),
-        ..company_status(&api, &others).await?
+        ..status(&api).await?
     })
 }
 
-async fn remove_mirror(
-    api: Api,
-    others: OtherShards,
-    request: RemoveMirror,
-) -> Reply<MirrorRemovedJson> {
+async fn remove_mirror(api: Api, request: RemoveMirror) -> Reply<MirrorRemovedJson> {
     let old_copies = OldCopies::from_are_gone(request.copies_are_gone);
     let left_copies = api
         .run_to_completion(|api| async move { super::remove_database(&api, old_copies).await })
@@ -119,6 +67,5 @@ async fn remove_mirror(
     Ok(MirrorRemovedJson {
         removed: true,
         left_copies,
-        waiting: wait_for_shards_to_leave(&others).await,
     })
 }

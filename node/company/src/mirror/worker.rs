@@ -24,10 +24,7 @@ use allod_core::{failure::Failure, log_limiter::LogLimiter, system::run_until_fl
 use allod_daemon::Node;
 use allod_protocol::{
     back_office::{
-        mirror::{
-            ConfirmMirrored, FilterUnlisted, FollowSetting, MirrorView, Progress, ReadMirror,
-            RefillMirror,
-        },
+        mirror::{ConfirmMirrored, FilterUnlisted, Progress, ReadMirror, RefillMirror},
         systems::EXCEPTIONS_MAX,
     },
     model::{id::RelationshipId, refusal::Code},
@@ -40,7 +37,7 @@ use tokio::{
 };
 
 use super::{
-    database::{Database, OldCopies, WriteOutcome, leave_database},
+    database::{Database, WriteOutcome},
     reader::{self, Batch, FeedReader},
     rows::{PersonRows, to_rows},
 };
@@ -120,8 +117,7 @@ impl From<Fault> for StopReason {
     }
 }
 
-/// Runs until the node stops, or until it finds that no mirror is set and none can come from
-/// another shard.
+/// Runs until the node stops, or until it finds that no mirror is set.
 pub(super) async fn run(node: Arc<Node>, health: Arc<Health>) {
     run_until_flag(node.stopping(), follow_with_retries(&node, &health)).await;
 }
@@ -132,14 +128,9 @@ async fn follow_with_retries(node: &Node, health: &Health) {
     let mut pause = RETRY_PAUSE;
     loop {
         feed.mark_unchanged();
-        let outcome = match node.shard {
-            Some(_) => follow_as_shard(node, health, feed.clone()).await,
-            None => follow_feed(node, health, feed.clone()).await,
-        };
 
-        match outcome {
-            Ok(()) if node.shard.is_none() => return,
-            Ok(()) => {}
+        match follow_feed(node, health, feed.clone()).await {
+            Ok(()) => return,
             Err(_) if lacks_lease(node) => sleep(RETRY_PAUSE).await,
             Err(StopReason::NeedsUrl) => sleep(RETRY_PAUSE).await,
             Err(StopReason::Engine(failure)) if failure.code == Code::Locked => {
@@ -171,64 +162,6 @@ fn lacks_lease(node: &Node) -> bool {
     node.shard
         .as_ref()
         .is_some_and(|shard| !shard.holds_lease())
-}
-
-/// Follows the feed of a shard, until another shard changes the setting.
-async fn follow_as_shard(
-    node: &Node,
-    health: &Health,
-    feed: watch::Receiver<()>,
-) -> Result<(), StopReason> {
-    let mut shared_items = node.event_buffer.changes.subscribe_shared_items();
-    // Until the shard is current, neither the URL nor its name in the database is certain.
-    while node.shard.as_ref().is_some_and(|shard| !shard.is_current()) {
-        sleep(RETRY_ROUND_MAX).await;
-    }
-
-    let before = apply_shared_setting(node, health).await?;
-    let following = async {
-        follow_feed(node, health, feed).await?;
-        std::future::pending().await
-    };
-    let setting_changed = async {
-        while shared_items.changed().await.is_ok() {
-            let current = node.engine.output(ReadMirror).await?;
-            if current.next.is_some() || current.database.is_some() != before.database.is_some() {
-                break;
-            }
-        }
-        Ok(())
-    };
-
-    tokio::select! {
-        outcome = following => outcome,
-        outcome = setting_changed => outcome,
-    }
-}
-
-/// Applies what another shard has set, and returns the settings afterwards. Purges wait until this
-/// shard's rows have left a former database.
-async fn apply_shared_setting(node: &Node, health: &Health) -> Result<MirrorView, StopReason> {
-    loop {
-        let mirror = node.engine.output(ReadMirror).await?;
-        let Some(next) = &mirror.next else {
-            return Ok(mirror);
-        };
-
-        if next.database != mirror.database {
-            let old_copies = OldCopies::from_are_gone(next.old_copies_are_gone);
-            match &mirror.url {
-                Some(old) => {
-                    leave_database(old, &mirror.node, node, old_copies).await?;
-                }
-                None if old_copies == OldCopies::DeclaredGone => {}
-                None => return Err(StopReason::NeedsUrl),
-            }
-        }
-
-        node.engine.run(FollowSetting(next.at)).await?;
-        health.reset();
-    }
 }
 
 /// Follows the feed over one connection. It succeeds only if there is no mirror.

@@ -23,7 +23,6 @@ use futures::future::join_all;
 use tokio::time::{Instant, sleep, timeout};
 
 use super::boards::{Boards, QuoteRequestLocation, decode_quote_requests};
-use crate::shards::HasShards;
 
 /// A board is read once a round, but within these bounds, since the relay names its own round.
 const PAUSE_MIN: Duration = Duration::from_secs(1);
@@ -271,8 +270,7 @@ pub async fn fetch_quote_request(
 
 /// Whether this node reads boards, posts and takes choices. Of a company's shards only one does.
 pub fn works_at_relays(api: &Api) -> bool {
-    api.shards()
-        .is_none_or(|shards| shards.own_shard() == SELLING_SHARD)
+    api.shard().is_none_or(|shard| shard == SELLING_SHARD)
 }
 
 #[cfg(test)]

@@ -33,7 +33,6 @@ use crate::{
         board_sync,
         outbox::{self, Outbox},
     },
-    shards::HasShards,
 };
 
 /// The name of a quote that is only a price.
@@ -351,7 +350,7 @@ fn offer_json(
         state: delivery_state(&view, followers).into(),
         ended: view.ended.map(|ending| OfferEnding::from(ending).into()),
         until: Time(view.offer.until),
-        issued_ms: api.shards().map(|_| view.offer.issued.as_millis()),
+        issued_ms: api.shard().map(|_| view.offer.issued.as_millis()),
         quote_request: view.quote_request.map(|id| id.to_full_string()),
         closed: false,
         peer,

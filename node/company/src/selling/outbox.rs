@@ -355,8 +355,6 @@ pub async fn post_now(api: &Api, offer: OfferId) -> Option<Failure> {
 pub async fn post_forever(api: &Api) {
     let outbox = api.state::<Outbox>();
     let mut woken = outbox.wake_up.subscribe();
-    // Another shard may publish or withdraw an offer.
-    let mut shared_items = api.event_buffer().changes.subscribe_shared_items();
     loop {
         woken.mark_unchanged();
         let started_at = Instant::now();
@@ -373,7 +371,6 @@ pub async fn post_forever(api: &Api) {
         let next_retry = outbox.next_retry_after(started_at).unwrap_or(next_poll);
         tokio::select! {
             _ = woken.changed() => {}
-            Ok(()) = shared_items.changed() => {}
             () = sleep_until(next_retry.min(next_poll)) => {}
         }
     }

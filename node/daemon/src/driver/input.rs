@@ -15,8 +15,6 @@ use crate::handle::Order;
 const SLEEP_MAX: Duration = Duration::from_secs(30);
 /// While so much that came through relays waits for its turn, no more is taken from the courier.
 const COURIER_WAITING_BYTES: usize = 32 << 20;
-/// How often a shard that is behind its company looks whether it has caught up.
-const BEHIND_PAUSE: Duration = Duration::from_millis(50);
 /// After these idle times, freed memory is returned to the system. The second comes after the
 /// network's caches expire, which takes a minute.
 const TRIM_MEMORY_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from_secs(75)];
@@ -37,11 +35,6 @@ pub(super) enum Input {
 impl EngineThread {
     /// The next queued input, without blocking.
     pub(super) fn try_next_input(&mut self) -> Option<Input> {
-        // Nothing may pass a deferred input, or a link would end or speak before it began.
-        if self.deferred.is_some() || self.is_behind() {
-            return self.orders.try_recv().ok().map(Input::Order);
-        }
-
         for _ in 0..3 {
             self.last_source = (self.last_source + 1) % 3;
             let input = match self.last_source {
@@ -77,37 +70,8 @@ impl EngineThread {
         self.courier_queue.pop()
     }
 
-    /// Whether this shard lacks some of what its company shares.
-    fn is_behind(&self) -> bool {
-        self.machine.is_some() && !self.driver.lease.is_current()
-    }
-
-    /// Waits for an input. A shard that is behind takes only orders, since it could otherwise
-    /// confirm a purge without a system that was added meanwhile.
-    pub(super) fn next_allowed_input(&mut self) -> Input {
-        if !self.is_behind() {
-            let input = match self.deferred.take() {
-                Some(input) => *input,
-                None => self.wait_for_input(),
-            };
-            if matches!(input, Input::Order(_)) || !self.is_behind() {
-                return input;
-            }
-            self.deferred = Some(Box::new(input));
-        }
-
-        let order = self
-            .runtime
-            .block_on(async { tokio::time::timeout(BEHIND_PAUSE, self.orders.recv()).await });
-        match order {
-            Ok(Some(order)) => Input::Order(order),
-            Ok(None) => Input::OrdersClosed,
-            Err(_timeout) => Input::Idle,
-        }
-    }
-
     /// Sleeps until an input arrives or work is due.
-    fn wait_for_input(&mut self) -> Input {
+    pub(super) fn wait_for_input(&mut self) -> Input {
         loop {
             // This comes first, so that due work advances by one step in each batch under any load.
             let wake_in = self

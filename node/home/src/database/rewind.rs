@@ -11,7 +11,7 @@ use allod_core::{
     restore::commit_steps,
 };
 use allod_platform::{home::Home, rng};
-use allod_protocol::{operations::restore as incarnation, step::command::NodeKind};
+use allod_protocol::operations::restore as incarnation;
 use allod_store::postgres::{Database, LeaseTiming, PostgresStore, Shard, ShardRow, ShardState};
 
 use super::{offline_shard, open_upgraded, open_vault, require_own_shard};
@@ -132,7 +132,7 @@ fn apply_restore_rules(shard: &Arc<Shard>, vault: &[u8]) -> Result<(), Failure> 
     let rng = &mut rng();
     let mut store = PostgresStore::new(Arc::clone(shard));
     commit_steps(&mut store, |view, after| {
-        incarnation::prepare_page(view, &vault, NodeKind::Company, now, rng, after)
+        incarnation::prepare_rewound_page(view, &vault, now, rng, after)
     })?;
     Ok(())
 }

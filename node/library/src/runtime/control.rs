@@ -3,14 +3,11 @@
 use std::sync::Arc;
 
 use allod_app::{
-    books, domain, files, relays,
+    books, domain, files,
     relocation::{self, Device},
     server::{Api, Hooks, Routes, path_excerpt},
 };
-use allod_company::{
-    customers, mirror, selling,
-    shards::{self, Shards, router::Port},
-};
+use allod_company::{customers, mirror, selling, standby::WriterClient};
 use allod_core::{
     failure::NodeRefusal,
     request_span::{RequestSpan, Server},
@@ -46,8 +43,8 @@ pub fn routes() -> Routes {
 /// state.
 pub fn build_router(node: Arc<Node>, extension: &Arc<dyn Extension>) -> (Router, Api) {
     let mut extensions = Extensions::new();
-    if let Some(shards) = node.shard.clone().map(Shards::new) {
-        extensions.insert(shards);
+    if let Some(writer) = node.shard.clone().map(WriterClient::new) {
+        extensions.insert(writer);
     }
     extensions.insert(Arc::clone(extension));
     extensions.insert::<Arc<dyn Preferences>>(extension.clone());
@@ -59,12 +56,9 @@ pub fn build_router(node: Arc<Node>, extension: &Arc<dyn Extension>) -> (Router,
         }),
         ..allod_daemon::hooks::HOOKS
     });
-    let hooks = shards::returning::with_hooks(hooks);
     let api = allod_daemon::build_api(node, extension.environment(), hooks, extensions);
 
-    let all_routes = routes().merge(extension.routes());
-    let Routes { router, entries } =
-        shards::router::add_shard_routing(all_routes, &api, Port::Control);
+    let Routes { router, entries } = routes().merge(extension.routes());
     let router = allod_app::server::input::reject_unknown_parameters(router, &entries);
 
     extension.start(&api);
@@ -96,7 +90,6 @@ async fn trace_request(request: Request, next: Next) -> Response {
 /// each type of task.
 fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
     vec![
-        Box::pin(api.company().run_sync(Arc::clone(api.node()))),
         Box::pin(domain::check::check_domains_forever(api.clone())),
         Box::pin(allod_app::devices::sync_devices_forever(api.clone())),
         Box::pin(allod_app::relay_backup::renew_forever(api.clone())),
@@ -107,9 +100,7 @@ fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
         Box::pin(books::warm_up(api.clone())),
         Box::pin(mirror::start(api.clone())),
         Box::pin(customers::roster::follow_feed(api.clone())),
-        Box::pin(shards::returning::claim_invitations_forever(api.clone())),
         Box::pin(selling::background::sell_forever(api.clone())),
-        Box::pin(relays::own_relays::follow_shared_relays(api.clone())),
         Box::pin(allod_company::codes::follow_relay_limits(api.clone())),
         Box::pin(allod_daemon::shard_addresses::announce_addresses(
             Arc::clone(api.node()),

@@ -58,8 +58,9 @@ use allod_platform::{
     local_socket, rng,
     signals::ShutdownCause,
 };
-use allod_protocol::{model::refusal::Refusal, step::store::StoreFault};
-use axum::Router;
+use allod_protocol::{
+    model::refusal::Refusal, operations::takeover::ShardPlace, step::store::StoreFault,
+};
 use futures::future::OptionFuture;
 use tokio::{
     sync::{Mutex, mpsc, oneshot},
@@ -97,6 +98,9 @@ pub struct Daemon {
     home_watch: HomeWatch,
 }
 
+/// Says how the engine opens, given the settings and the place of a shard in its store.
+type PrepareOpener = dyn FnOnce(&Settings, Option<ShardPlace>) -> MakeOpener + Send;
+
 /// The inputs of [`Daemon::start`].
 pub struct DaemonConfig {
     pub home: PathBuf,
@@ -114,7 +118,7 @@ pub struct DaemonConfig {
     /// Tells the person at the terminal that the start waits for the shard's last writer.
     pub on_wait: Option<Box<dyn FnOnce() + Send + Sync>>,
     pub extension: Arc<dyn Extension>,
-    pub make_opener: Box<dyn FnOnce(&Settings) -> MakeOpener + Send>,
+    pub make_opener: Box<PrepareOpener>,
 }
 
 impl DaemonConfig {
@@ -161,10 +165,6 @@ impl Daemon {
             return Err(NodeRefusal::StandbyWithoutShard {}.into());
         }
         let is_isolated = parts.extension.is_isolated();
-        let mut make_opener = (parts.make_opener)(&settings);
-        if is_isolated {
-            make_opener = allod_daemon::engine::isolate(make_opener);
-        }
 
         let home = lock_home(&dir).await?;
         system_proxy::recall(&dir);
@@ -194,6 +194,11 @@ impl Daemon {
             Some(shard) => Lease::for_shard(COMPUTER, shard.clone()),
             None => Lease::default(),
         };
+        let place = OptionFuture::from(shard.as_ref().map(shard::find_place)).await;
+        let mut make_opener = (parts.make_opener)(&settings, place.transpose()?);
+        if is_isolated {
+            make_opener = allod_daemon::engine::isolate(make_opener);
+        }
 
         // Start the network.
         let listen = if is_isolated {
@@ -305,7 +310,7 @@ impl Daemon {
 
         // Serve the API to the gateway, this process and the control socket.
         let (router, api) = control::build_router(Arc::clone(&node), &extension);
-        let gateway = gateway.map(|listener| spawn_gateway(listener, api.clone(), router.clone()));
+        let gateway = gateway.map(|listener| spawn_gateway(listener, api.clone()));
         let transport = || socket::internal_transport(router.clone(), node.stopping());
         let client = Client::with_transport(COMPUTER, transport());
         extension.attach(&api, transport()).await;
@@ -468,10 +473,10 @@ async fn bind_gateway(
 }
 
 /// Starts the gateway's server, and stores its URL for `status`.
-fn spawn_gateway(listener: Listener, api: Api, router: Router) -> JoinHandle<()> {
+fn spawn_gateway(listener: Listener, api: Api) -> JoinHandle<()> {
     let url = api.state::<GatewayUrl>();
     url.0.get_or_init(|| listener.url().to_owned());
-    tokio::spawn(gateway::server::serve(listener, api, router))
+    tokio::spawn(gateway::server::serve(listener, api))
 }
 
 /// Waits for the thread of an engine that could not be opened, and returns why it ended.

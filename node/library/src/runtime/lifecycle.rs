@@ -1,9 +1,6 @@
 //! Routes that show, stop, lock, unlock and check the node.
 
-use std::{
-    sync::{Arc, atomic::Ordering},
-    time::Duration,
-};
+use std::sync::{Arc, atomic::Ordering};
 
 use allod_api::{
     ChangePassphrase, DoctorJson, GrantCounts, LetOthersReach, ListeningJson, Lock, NodeReach,
@@ -15,7 +12,6 @@ use allod_app::{
     peers::problem_json,
     server::{Api, Reply, Routes, bad_parameter},
 };
-use allod_company::shards::HasShards;
 use allod_core::{
     disk_space::DiskSpace,
     doctor::Check,
@@ -369,23 +365,6 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
 
         checks.extend(super::limits::check_limits(&api).await);
         checks.extend(allod_company::review::check_review(&api).await);
-        checks.extend(check_shared_rows(&api).await);
     }
     Ok(report(checks))
-}
-
-/// Returns a failed check if the rows that a company's shards share are damaged, which it finds out
-/// by running a small command through the API. Such a shard serves nobody, and the other checks
-/// miss that because they ask the engine directly.
-async fn check_shared_rows(api: &Api) -> Option<Check> {
-    const TIMEOUT: Duration = Duration::from_secs(1);
-    // Only a shard has shared rows.
-    api.shards()?;
-
-    let asking = api.run(command::SomePeers {
-        after: None,
-        limit: 1,
-    });
-    let failure = tokio::time::timeout(TIMEOUT, asking).await.ok()?.err()?;
-    (failure.id == "node-database-damaged").then_some(Check::from_failure("shard", failure))
 }

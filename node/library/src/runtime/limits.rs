@@ -5,7 +5,6 @@ use allod_api::{Items, LimitJson, LimitKind, ListLimits};
 use allod_app::{
     index,
     server::{Api, Reply, Routes},
-    shards::OtherShards,
 };
 use allod_core::{doctor::Check, failure::Failure};
 use allod_daemon::HasNode;
@@ -19,7 +18,7 @@ pub fn routes() -> Routes {
     routes!("node", [limits_reached])
 }
 
-/// The limits that this node or shard has reached.
+/// The limits that this node has reached.
 async fn collect_reached_limits(api: &Api) -> Result<Vec<LimitJson>, Failure> {
     let mut limits = Vec::new();
     let mut add = |limit: LimitKind, name: String| {
@@ -45,18 +44,8 @@ async fn collect_reached_limits(api: &Api) -> Result<Vec<LimitJson>, Failure> {
     Ok(limits)
 }
 
-/// Lists the limits that any shard has reached, each once.
-async fn limits_reached(api: Api, others: OtherShards, _: ListLimits) -> Reply<Items<LimitJson>> {
-    let mut all = Items::<LimitJson>::single_page(collect_reached_limits(&api).await?);
-    for (_shard, listed) in others.forward_request::<Items<LimitJson>>().await {
-        for item in listed.items {
-            let is_same = |known: &LimitJson| known.limit == item.limit && known.name == item.name;
-            if !all.items.iter().any(is_same) {
-                all.items.push(item);
-            }
-        }
-    }
-    Ok(all)
+async fn limits_reached(api: Api, _: ListLimits) -> Reply<Items<LimitJson>> {
+    Ok(Items::single_page(collect_reached_limits(&api).await?))
 }
 
 /// One failed check for each limit that was reached.

@@ -153,7 +153,6 @@ fn render_problems(code: &CodeJson) -> Html {
         @match code.risk.as_ref().and_then(Word::known) {
             Some(CodeRisk::Unfiled) => (line("code-risk-unfiled", true)),
             Some(CodeRisk::Down) => (line("page-code-risk-down", true)),
-            Some(CodeRisk::OneShard) => (line("page-code-risk-one-group", false)),
             Some(CodeRisk::OneComputer) => (line("code-risk-one-computer", false)),
             None => {},
         }

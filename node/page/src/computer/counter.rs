@@ -12,12 +12,12 @@ use allod_api::{
     CustomerDeed, CustomerDeedJson, CustomerNewsJson, ListCodes, ShowAsk, ShowCustomerNews,
     ShowParcels, ShowPeer, ShowQueue, ShowStatus,
 };
-use allod_client::{ClientError, JsonRequest};
+use allod_client::ClientError;
 use allod_messages::customers::describe_deed;
 use itertools::Itertools;
 use maud::{Html, ToHtml, html};
 
-use self::serving::{Serving, client_of_shard};
+use self::serving::Serving;
 use crate::{
     asks::ask_items,
     computer::{
@@ -73,7 +73,7 @@ pub async fn show(context: &PageContext) -> PageResult {
         .as_ref()
         .map_or_else(|| "/".to_owned(), Serving::path);
 
-    let is_complete = context.have_all_shards_answered() && !customers.partial;
+    let is_complete = !customers.partial;
     let has_no_customer =
         customers.connected == 0 && customers.requests == 0 && customers.deeds.is_empty();
     let is_new = is_complete && has_no_customer && codes.is_empty();
@@ -183,27 +183,16 @@ async fn load_asks_and_doubts(
 ) -> Result<Vec<NewsItem>, PageError> {
     let mut asks = Vec::new();
     for id in &customers.asks {
-        let (_, detail) = call_on_its_shard(context, id, ShowAsk::new(id)).await?;
+        let detail = context.call(ShowAsk::new(id)).await?;
         asks.push(detail.ask);
     }
 
     let mut items = ask_items(&asks);
     for id in &customers.doubted {
-        let (shard, peer) = call_on_its_shard(context, id, ShowPeer::new(id)).await?;
-        items.extend(peers::doubt_item(context, &peer, shard));
+        let peer = context.call(ShowPeer::new(id)).await?;
+        items.extend(peers::doubt_item(context, &peer));
     }
     Ok(items)
-}
-
-/// Fetches what has this id, with its shard if that is another than this node's.
-async fn call_on_its_shard<R: JsonRequest>(
-    context: &PageContext,
-    id: &str,
-    request: R,
-) -> Result<(Option<u8>, R::Answer), PageError> {
-    let (shard, client) = client_of_shard(context, id).await?;
-    let answer = client.call(request).await;
-    Ok((shard, answer.map_err(|error| context.error_screen(&error))?))
 }
 
 /// Renders the footer of "To do", about the requests, asks and doubts that have no row.

@@ -173,7 +173,7 @@ async fn show_customer(context: PageContext, id: String) -> PageResult {
         .collect_vec();
 
     let names = CustomerNames::load(&context, vec![&peer]).await?;
-    let label = Label::load(&context, &context.client, &peer)
+    let label = Label::load(&context, &peer)
         .await
         .map_err(|error| context.error_screen(&error))?;
 

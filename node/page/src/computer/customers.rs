@@ -25,7 +25,7 @@ use crate::{
     framework::{
         FormData, LINES_PER_PAGE, PageContext, PageResult, Routes, Select, Tab,
         address::incomplete_tag,
-        address_on_shard, bdi,
+        bdi,
         customer_names::{CustomerNames, shared_number_tag},
         customer_path,
         history::render_marks,
@@ -68,11 +68,10 @@ async fn show_customers(context: PageContext, asked: FormData) -> PageResult {
     let may_differ_from_download = search.is_some() && purpose.is_none() && names.has_lent();
 
     let header = PageHeader::new("page-place-customers")
-        .line(render_count(&context, &table, search, purpose))
+        .line(render_count(&table, search, purpose))
         .action(secondary_button_to("/connect", "label-connect"));
     let is_filtered = search.is_some() || purpose.is_some();
-    let is_complete = context.have_all_shards_answered() && !table.partial;
-    let has_no_customers = table.found == 0 && !is_filtered && is_complete;
+    let has_no_customers = table.found == 0 && !is_filtered && !table.partial;
 
     context.screen(Tab::Customers, "page-place-customers").show(html! {
         (header)
@@ -92,12 +91,7 @@ async fn show_customers(context: PageContext, asked: FormData) -> PageResult {
 }
 
 /// Renders how many customers were found, once all are known.
-fn render_count(
-    context: &PageContext,
-    table: &CustomerTableJson,
-    search: Option<&str>,
-    purpose: Option<&str>,
-) -> Html {
+fn render_count(table: &CustomerTableJson, search: Option<&str>, purpose: Option<&str>) -> Html {
     if table.partial {
         return Html::default();
     }
@@ -108,7 +102,7 @@ fn render_count(
         (None, Some(_)) => msg!("customers-lending", count),
         (None, None) => msg!("customers-title", count),
     };
-    context.count_title(count, text)
+    say(text)
 }
 
 /// The card with the choice of a purpose, the table and the links below it.
@@ -193,7 +187,6 @@ fn named_line(customer: &ListedCustomerJson, names: &CustomerNames) -> TableLine
     let line = match (&customer.contact, recorded_name(customer)) {
         (Some(contact), _) if customer.state.is_none() => {
             let path = Url::new("/customer-list/row").segment(fields::split_path(&contact.record).1);
-            let path = address_on_shard(customer.shard, path.as_str());
             TableLine::new(name_link(path, &fields::shortened(&who.name))).badge(letter_badge(&who.name))
         }
         (_, Some(recorded)) => TableLine::new(name_link(customer_path(&who.person), &recorded))
@@ -352,15 +345,17 @@ async fn show_downloads(context: PageContext) -> PageResult {
                 .map(|download| download_line(&context, download)),
         );
 
-    context.screen(Tab::Customers, "label-downloads").show(html! {
-        (headline("label-downloads"))
-        (tabs)
-        @if downloads.is_empty() {
-            (card(empty_state(Icon::Bill, context.count_title(0, "downloads-lead"), Html::default())))
-        } @else {
-            (Card::untitled().part(table).footer(context.pager(downloads.len())))
-        }
-    })
+    context
+        .screen(Tab::Customers, "label-downloads")
+        .show(html! {
+            (headline("label-downloads"))
+            (tabs)
+            @if downloads.is_empty() {
+                (card(empty_state(Icon::Bill, "downloads-lead", Html::default())))
+            } @else {
+                (Card::untitled().part(table).footer(context.pager(downloads.len())))
+            }
+        })
 }
 
 fn download_line(context: &PageContext, download: &DownloadJson) -> TableLine {
@@ -385,12 +380,7 @@ fn download_line(context: &PageContext, download: &DownloadJson) -> TableLine {
 
 async fn forget_download(context: PageContext, id: String) -> PageResult {
     context.call(ForgetDownload::new(&id)).await?;
-    let said = if context.have_all_shards_answered() {
-        "downloads-forgotten"
-    } else {
-        "downloads-forgotten-partly"
-    };
-    Ok(context.redirect_with_success(context.query.return_path(), said))
+    Ok(context.redirect_with_success(context.query.return_path(), "downloads-forgotten"))
 }
 
 async fn show_activity(context: PageContext) -> PageResult {

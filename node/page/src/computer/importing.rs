@@ -192,7 +192,6 @@ async fn show_import(context: PageContext) -> PageResult {
             @if !context.is_company() { (back_link("/", "page-place-today")) }
             (headline("label-import"))
             @if context.is_company() { (context.companies_tabs("/import").await?) }
-            (context.one_shard_note("page-shards-import"))
             (even_sides(html! { (files) (history) }, html! { (mail_accounts) (folders) }))
         })
 }

@@ -47,10 +47,6 @@ pub fn on_today(context: &PageContext, status: &StatusJson) -> (Option<Notice>, 
         return (Some(notice), Html::default());
     }
 
-    // Each shard knows only of its own calls.
-    if context.page.host().shard_numbers_if_several().is_some() {
-        return (None, Html::default());
-    }
     (None, footnote(render_last_reached(status)))
 }
 
@@ -133,7 +129,6 @@ async fn show_ways(context: &PageContext, here: &str, typed: &FormData) -> PageR
     context.screen(Tab::Settings, "reach-title").show(html! {
         (back_link("/settings", "page-place-settings"))
         (heading("reach-title", render_last_reached(&status)))
-        (context.one_shard_note("reach-one-shard"))
         div data-still { (even_sides(relay, others)) }
     })
 }

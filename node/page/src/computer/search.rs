@@ -192,12 +192,10 @@ pub async fn show_company_records(context: &PageContext, words: &str) -> PageRes
         .iter()
         .filter(|field| own_screen(&field.path).is_none());
     let list = rows(own_values.map(|field| values.render(field)));
-    let address = Url::new("/data").with_param("q", words);
 
     context.screen(Tab::Data, "page-search").show(html! {
         (back_link("/data", "page-place-data"))
         (headline("page-search"))
-        (context.shard_navigation("page-shards-records", address.as_str()))
         (render_records_filter(words))
         @if list.is_empty() { (render_nothing_found()) } @else { (card(list)) }
         (render_limit(&found))

@@ -277,11 +277,7 @@ async fn show_audit(context: PageContext, asked: FormData) -> PageResult {
 
     let mut card = Card::untitled().padded(filters).part(table);
     if lines.items.is_empty() {
-        card = card.part(empty_state(
-            Icon::Eye,
-            context.count_title(0, "audit-none"),
-            Html::default(),
-        ));
+        card = card.part(empty_state(Icon::Eye, "audit-none", Html::default()));
     }
     if let Some(next) = &lines.next {
         let next_page = Url::new(AUDIT)

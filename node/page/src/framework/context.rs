@@ -13,14 +13,8 @@ use axum::{
 use maud::Html;
 
 use super::{
-    Page,
-    document::no_session_screen,
-    employee::Employee,
-    form_data::FormData,
-    host::PhoneHost,
-    locked,
-    parts::*,
-    shards::{OnShard, address_on_shard},
+    Page, document::no_session_screen, employee::Employee, form_data::FormData, host::PhoneHost,
+    locked, parts::*,
 };
 
 /// The page asks for the passphrase after this long without a click.
@@ -39,10 +33,7 @@ pub struct PageContext {
     /// The address of this screen. For a submitted form, it is that of Today.
     pub current_uri: Uri,
     pub query: FormData,
-    /// The shard that the address names.
-    pub shard: Option<u8>,
-    /// This screen's own client. It is pinned to that shard, and records which shards did not
-    /// answer.
+    /// This screen's own client. It calls with the employee's login.
     pub client: Client,
     /// Who has signed in. There is nobody on the page of the computer itself.
     pub employee: Option<Arc<Employee>>,
@@ -70,12 +61,8 @@ impl PageContext {
             Access::Granted
         };
 
-        let shard = parts.extensions.get().map(|OnShard(shard)| *shard);
         let login = employee.as_ref().map(|employee| employee.login.clone());
-        let client = page.client().with_fresh_scope().with_login(login);
-        if let Some(shard) = shard {
-            client.pin_to_shard(shard);
-        }
+        let client = page.client().clone().with_login(login);
 
         let uri = if parts.method == Method::GET {
             parts.uri.clone()
@@ -89,7 +76,6 @@ impl PageContext {
             headers: parts.headers.clone(),
             current_uri: uri,
             query: FormData::from_query(&parts.uri),
-            shard,
             client,
             employee,
         };
@@ -148,9 +134,8 @@ impl PageContext {
 
     /// Returns the path of the screen that asks for the passphrase and then comes back here.
     pub fn unlock_path(&self) -> String {
-        let return_path = address_on_shard(self.shard, &self.current_uri.to_string());
         Url::new("/open")
-            .with_param("then", &return_path)
+            .with_param("then", &self.current_uri.to_string())
             .as_str()
             .to_owned()
     }
@@ -184,7 +169,7 @@ impl FromRequestParts<Page> for PageContext {
     async fn from_request_parts(parts: &mut Parts, page: &Page) -> Result<Self, Response> {
         let (context, access) = Self::from_session(page, parts).ok_or_else(no_session_screen)?;
         match access {
-            Access::Granted => context.redirect_if_on_other_shard(&parts.uri).await,
+            Access::Granted => Ok(context),
             Access::NeedsPassphrase => Err(Redirect::to(&context.unlock_path()).into_response()),
         }
     }

@@ -7,7 +7,7 @@ use allod_messages::{Facts, failure::error_json, locale::bdi};
 use allod_protocol::model::refusal::Code;
 use allod_protocol::peer::petname;
 use axum::{
-    http::{StatusCode, Uri, header::REFRESH},
+    http::{StatusCode, header::REFRESH},
     response::{IntoResponse, Redirect, Response},
 };
 use maud::{Html, html};
@@ -19,7 +19,6 @@ use super::{
     navigation::{RELOCATION_PATH, company_path},
     page_error::{PageError, PageResult},
     parts::*,
-    shards::{SHARD_AWAY_ERROR, rewrite_links_for_shard},
     warning_span,
 };
 
@@ -122,8 +121,7 @@ impl Screen<'_> {
             @if let Some(tab) = self.tab { (self.rail(tab)) } @else { header.rail { (home_link()) } }
             main #page tabindex="-1" data-stopped=(say_text(stopped_id)) {
                 @if let Some(message) = &context.flash { div.note #said role="status" { (message) } }
-                (context.missing_shards_note())
-                (rewrite_links_for_shard(context.shard, &content))
+                (content)
             }
             script src="/page.js" {}
         };
@@ -293,9 +291,6 @@ impl PageContext {
             {
                 return redirect(RELOCATION_PATH).into();
             }
-            ClientError::Rejected(error) if error.id == SHARD_AWAY_ERROR => {
-                return self.shard_unavailable_screen(error);
-            }
             ClientError::Rejected(error) => {
                 let code = error.code.known().unwrap_or(Code::Failed);
                 (
@@ -335,33 +330,6 @@ impl PageContext {
 
         self.screen(Tab::Today, title)
             .status(status)
-            .response(content)
-            .into()
-    }
-
-    /// Renders the screen of a customer whose shard does not answer. It refreshes by itself.
-    fn shard_unavailable_screen(&self, error: &ErrorBody) -> PageError {
-        let shard = error
-            .facts
-            .get("shard")
-            .and_then(serde_json::Value::as_u64)
-            .and_then(|shard| u8::try_from(shard).ok());
-        let is_submitted_form = self.current_uri == Uri::default();
-
-        let content = html! {
-            (headline("page-shards-away"))
-            div role="alert" {
-                (Notice::warning(html! {
-                    (self.operator_hint(shard.as_slice()))
-                    // The shard may have failed while it handled the form.
-                    @if is_submitted_form { " " (say("page-shards-away-unsure")) }
-                }).title("page-shards-away-why"))
-            }
-            (action_row_to("/customers", "customers-see"))
-        };
-
-        self.screen(Tab::Customers, "page-shards-away")
-            .status(StatusCode::SERVICE_UNAVAILABLE)
             .response(content)
             .into()
     }
@@ -426,7 +394,7 @@ fn outcome_message(error: &ClientError) -> Option<&'static str> {
 
 /// Whether the node turned a request down and changed nothing, so that its form can be shown again.
 pub fn is_refusal(error: &ErrorBody) -> bool {
-    error.code != Code::Locked && error.id != SHARD_AWAY_ERROR && !may_have_changed(error)
+    error.code != Code::Locked && !may_have_changed(error)
 }
 
 /// Whether the node failed in the middle of a request.
@@ -451,8 +419,8 @@ pub fn company_page_link(peer: &str) -> Html {
     name_link(company_path(peer), peer)
 }
 
-/// A peer's name within a sentence. It is a link only on a person's page, since a name does not
-/// reveal a customer's shard.
+/// A peer's name within a sentence. It is a link only on a person's page, since a customer's screen
+/// is found by her id.
 pub fn peer_mention(peer: &str) -> Html {
     if locale().for_company {
         bdi(&shown_name(peer))

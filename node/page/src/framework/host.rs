@@ -58,9 +58,6 @@ pub trait Host: Any + Send + Sync {
     /// locked.
     fn is_shard(&self) -> bool;
 
-    /// The number of this node's shard and of all shards, unless it is known to be the only one.
-    fn shard_numbers_if_several(&self) -> Option<(u8, Vec<u8>)>;
-
     /// Reads the QR code in a picture, which a stranger may have made. The result is `None` if it
     /// has none, and an error if the reader had to be stopped.
     fn scan_qr_code(&self, picture: Bytes) -> BoxFuture<'static, Result<Option<String>, Stopped>>;

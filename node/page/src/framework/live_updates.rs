@@ -16,8 +16,6 @@ use futures::{Stream, StreamExt, future::ready, stream};
 
 use super::{Page, Routes, document::no_session_screen, employee::Employee};
 
-/// How often an open page refreshes if there are other shards, whose events do not come here.
-const SHARD_POLL_INTERVAL: Duration = Duration::from_secs(4);
 /// An employee's login is checked at each of these, so a removed one's screen soon goes blank. By
 /// default nginx closes a stream after 60 seconds of silence.
 const KEEP_ALIVE_INTERVAL: Duration = Duration::from_secs(5);
@@ -51,8 +49,7 @@ async fn event_stream(
 
     // `None` marks the end of the node's events, which ends the merged stream too.
     let changes = changes.map(Some).chain(stream::once(ready(None)));
-    let merged = stream::select(changes, shard_polls(page.clone()).map(Some));
-    let merged = stream::select(merged, keep_alives(page.clone()).map(Some));
+    let merged = stream::select(changes, keep_alives(page.clone()).map(Some));
     let merged = stream::select(merged, refreshes_of_page(&page).map(Some));
     let events = merged
         .take_while(|event| ready(event.is_some()))
@@ -78,20 +75,6 @@ fn keep_alives(page: Page) -> impl Stream<Item = Event> {
     stream::unfold(page, |page| async move {
         page.environment().sleep(KEEP_ALIVE_INTERVAL).await;
         Some((Event::default().comment(""), page))
-    })
-}
-
-/// Asks for a refresh at intervals while the company has other shards. Without PostgreSQL it ends
-/// at once.
-fn shard_polls(page: Page) -> impl Stream<Item = Event> {
-    stream::unfold(page, |page| async move {
-        while page.host().is_shard() {
-            page.environment().sleep(SHARD_POLL_INTERVAL).await;
-            if page.host().shard_numbers_if_several().is_some() {
-                return Some((refresh_event(), page));
-            }
-        }
-        None
     })
 }
 

@@ -493,7 +493,7 @@ impl NewsContext {
     pub fn for_notifications(page: &Page) -> Self {
         Self {
             page: page.clone(),
-            client: page.client().with_fresh_scope(),
+            client: page.client().clone(),
             token: String::new(),
         }
     }

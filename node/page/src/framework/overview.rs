@@ -87,12 +87,6 @@ impl PageContext {
     pub async fn load_overview(&self) -> Result<Arc<Overview>, PageError> {
         let mut cache = self.page.0.overview.lock().await;
 
-        // Another shard counts its revisions anew at each start, which this node would not notice.
-        // So its overview is never cached.
-        if self.shard.is_some() {
-            return Overview::refresh(self, None).await;
-        }
-
         let overview = Overview::refresh(self, cache.as_ref()).await?;
         *cache = Some(Arc::clone(&overview));
         Ok(overview)

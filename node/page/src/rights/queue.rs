@@ -23,8 +23,8 @@ use super::{
 };
 use crate::framework::{
     Choice, Field, FormData, NEAR_DEADLINE, NewsContext, NewsItem, PageContext, PageError,
-    PageResult, Rank, Routes, Tab, address_on_shard, bdi, call_with_index, customer_path,
-    list_peer_details, parse_choice, parts::*, redirect,
+    PageResult, Rank, Routes, Tab, bdi, call_with_index, customer_path, list_peer_details,
+    parse_choice, parts::*, redirect,
 };
 
 const QUEUE: &str = "/requests/received";
@@ -141,8 +141,7 @@ fn show_list(context: &PageContext, tab_path: &str, requests: &[RequestJson]) ->
         .part(tabs("label-requests", tab_path, links))
         .part(table);
     if requests.is_empty() {
-        let text = context.count_title(0, empty_text);
-        list = list.part(empty_state(Icon::Clock, text, Html::default()));
+        list = list.part(empty_state(Icon::Clock, empty_text, Html::default()));
     }
 
     let mut header = PageHeader::new("label-requests");
@@ -157,7 +156,7 @@ fn show_list(context: &PageContext, tab_path: &str, requests: &[RequestJson]) ->
 }
 
 fn table_line(context: &PageContext, request: &RequestJson) -> TableLine {
-    let screen = address_on_shard(request.shard, &path(&request.request));
+    let screen = path(&request.request);
     let day = match &request.answer {
         Some(answer) => locale().day(&answer.at),
         None => deadline_text(request),
@@ -368,7 +367,6 @@ fn render_form(
         (no_default_button())
         @if let Some(guesses) = &preview.unlinked { (unlinked_records::card_of_guesses(request.right, guesses, sent)) }
         (answer)
-        (context.one_shard_note("page-shards-request"))
         (decision("page-queue-final", no, main_button("page-queue-send")))
     };
     context.form(path(&request.request) + "/reply", content)

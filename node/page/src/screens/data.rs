@@ -103,7 +103,6 @@ async fn show_kinds(context: PageContext) -> PageResult {
     context.screen(Tab::Data, "page-place-data").show(html! {
         (PageHeader::new("page-place-data").action(add))
         (context.section(Section::DataNavigation).await?)
-        (context.shard_navigation("page-shards-records", "/data"))
         (context.section(Section::AboveRecords).await?)
         (card(list))
     })
@@ -214,7 +213,6 @@ async fn show_kind(context: PageContext, kind: String) -> PageResult {
     context.screen(Tab::Data, &title).show(html! {
         (back_link("/data", "page-place-data"))
         (headline(title.to_html()))
-        (context.one_shard_note("page-shards-records"))
         (context.section(Section::AboveRecords).await?)
         (Card::untitled().part(list).footer(context.pager(context.page_offset() + records.len())))
     })

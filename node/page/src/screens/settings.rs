@@ -135,7 +135,6 @@ async fn render_backups(
     Ok(Card::new("page-copy-title")
         .id("copies")
         .link(Topic::Backups.path(), "page-help")
-        .padded(context.one_shard_note("page-shards-copy"))
         .part(rows(list))
         .part(render_exports(context).await?))
 }

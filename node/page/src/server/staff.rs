@@ -197,15 +197,8 @@ impl Page {
             routes: routes.paths().to_vec(),
         });
         let role_check = middleware::from_fn_with_state(self.clone(), enforce_role);
-        let screens = self
-            .build_router(routes.router.route_layer(role_check))
-            .layer(middleware::from_fn_with_state(authenticator, guard));
-
-        if self.server().shards.get().is_some() {
-            super::shards::with_shard_prefixes(screens, self.clone())
-        } else {
-            screens
-        }
+        self.build_router(routes.router.route_layer(role_check))
+            .layer(middleware::from_fn_with_state(authenticator, guard))
     }
 }
 
@@ -230,7 +223,7 @@ async fn enforce_role(
             AuditAttempt::new(format!("{} {}", request.method(), route.as_str())).refused(true);
         let client = page
             .client()
-            .with_fresh_scope()
+            .clone()
             .with_login(Some(employee.login.clone()));
         // The answer is the same if the attempt can't be recorded.
         let _ = client.call(attempt).await;
@@ -490,7 +483,7 @@ fn report_progress(extensions: &Extensions, stage: Stage) {
 /// any cheap call will do.
 async fn require_active_login(page: &Page, employee: &Employee) -> Result<(), ClientError> {
     page.client()
-        .with_fresh_scope()
+        .clone()
         .with_login(Some(employee.login.clone()))
         .call(ListStaff::new())
         .await

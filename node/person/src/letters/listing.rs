@@ -62,7 +62,6 @@ pub(super) fn describe_request(
         who: proceeding.who.clone(),
         shown_number: None,
         person: None,
-        shard: None,
         direction: RequestDirection::Out.into(),
         right: proceeding.right,
         paths: proceeding.paths.clone(),

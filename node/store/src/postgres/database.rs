@@ -1,7 +1,6 @@
-//! The database as a whole: its schema, its shards, and the rows that all shards share.
+//! The database as a whole: its schema and its shards.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
     sync::{Arc, Mutex, MutexGuard, PoisonError},
     time::{SystemTime, UNIX_EPOCH},
 };
@@ -19,9 +18,6 @@ use super::{
     target::DatabaseTarget,
 };
 
-/// The most shared rows that one statement reads.
-pub const COMPANY_PAGE_ROWS: usize = 500;
-
 /// Why a call failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DatabaseError {
@@ -31,7 +27,7 @@ pub enum DatabaseError {
     NoStore,
     /// Its schema has another version than this program's.
     Version { found: i32, wanted: i32 },
-    /// Its schema has an earlier version, which can be upgraded once no node runs.
+    /// An earlier version has written or still serves it. It can be upgraded once no node runs.
     Older,
     /// An upgrade failed, and changed nothing.
     Upgrade(UpgradeError),
@@ -102,9 +98,7 @@ pub struct ShardNotice {
     pub nonce: [u8; 16],
     /// The multiaddrs at which customers reach it.
     pub addresses: Vec<String>,
-    /// How many customers it has.
-    pub customers: u64,
-    /// The [`ShardRow::company_version`] up to which it has taken over the shared rows.
+    /// It is over 0 only for the writer of an earlier version, which copied rows between shards.
     pub company_version: i64,
 }
 
@@ -119,16 +113,6 @@ pub struct ShardRow {
     pub position: i64,
     /// Empty until its writer has announced something, or if that does not open.
     pub notice: ShardNotice,
-    /// The sum of the versions of all shared rows, which grows with each change of one.
-    pub company_version: i64,
-}
-
-/// One of the rows that all shards share. None is ever deleted.
-pub struct CompanyRow {
-    pub name: String,
-    /// It begins at 1.
-    pub version: i64,
-    pub value: Zeroizing<Vec<u8>>,
 }
 
 /// How the leader makes a commit durable.
@@ -248,10 +232,7 @@ impl Database {
         let vault = self.secret.seal("vault", &row, vault);
         let settings = self.secret.seal("settings", &row, settings);
 
-        // A new shard starts beyond any earlier position, since its number may have been in use
-        // before the database went back. Shard 0 starts at 0: it may be moved in from an old copy.
-        let position = if shard == 0 { 0 } else { unreached_position() };
-        let parameters: Parameters<'_> = &[&i32::from(shard), &position, &vault, &settings];
+        let parameters: Parameters<'_> = &[&i32::from(shard), &vault, &settings];
         let inserted = self.session().query(schema::ADD_SHARD, parameters)?;
         Ok(!inserted.is_empty())
     }
@@ -298,91 +279,41 @@ impl Database {
         self.open_column("vault", shard, &row)
     }
 
-    /// Loads up to [`COMPANY_PAGE_ROWS`] shared rows whose present version is not the one that
-    /// `known` has for their name.
-    pub fn load_company_rows(
-        &self,
-        known: &BTreeMap<String, i64>,
-    ) -> Result<Vec<CompanyRow>, DatabaseError> {
-        let (names, versions): (Vec<_>, Vec<i64>) = known
-            .iter()
-            .map(|(name, version)| (self.secret.blind(name), version))
-            .unzip();
-        let rows = self.session().query(
-            schema::READ_COMPANY,
-            &[&names, &versions, &(COMPANY_PAGE_ROWS as i64)],
-        )?;
-        rows.iter().map(|row| self.open_company_row(row)).collect()
-    }
+    /// Fails with [`DatabaseError::Older`] if an earlier version serves another shard than `own`. It
+    /// would go on changing keys and codes for all. If one seems to, this watches it for a lease.
+    pub fn require_no_earlier_neighbour(&self, own: u8) -> Result<(), DatabaseError> {
+        let load_earlier = || -> Result<Vec<ShardRow>, DatabaseError> {
+            let mut rows = self.load_shards()?;
+            rows.retain(|row| {
+                row.shard != own && row.writer.is_some() && row.notice.company_version > 0
+            });
+            Ok(rows)
+        };
 
-    /// Opens a shared row, whose plaintext is its name, a NUL and its value.
-    fn open_company_row(&self, row: &Row) -> Result<CompanyRow, DatabaseError> {
-        let damaged = || DatabaseError::Damaged("company");
-        let blinded_name: &str = row.try_get(0)?;
-        let version: i64 = row.try_get(1)?;
-        let plain = self
-            .secret
-            .open(
-                "company",
-                &format!("{blinded_name}/{version}"),
-                row.try_get(2)?,
-            )
-            .map_err(|_| damaged())?;
-
-        let separator = plain
-            .iter()
-            .position(|byte| *byte == 0)
-            .ok_or_else(damaged)?;
-        Ok(CompanyRow {
-            name: String::from_utf8(plain[..separator].to_vec()).map_err(|_| damaged())?,
-            version,
-            value: Zeroizing::new(plain[separator + 1..].to_vec()),
-        })
-    }
-
-    /// Writes the next version of a shared row, whose name holds no NUL. `former_version` is 0 for
-    /// a new one. Returns `false` if the row has another version than that.
-    pub fn put_company_row(
-        &self,
-        name: &str,
-        former_version: i64,
-        value: &[u8],
-    ) -> Result<bool, DatabaseError> {
-        Ok(self.put_company_rows(&[(name, former_version, value)])? == [true])
-    }
-
-    /// Writes the next version of each shared row in one statement, as
-    /// [`Database::put_company_row`] does. Each tuple is a distinct name, the former version and
-    /// the value. Returns for each row whether it was written.
-    pub fn put_company_rows(
-        &self,
-        rows: &[(&str, i64, &[u8])],
-    ) -> Result<Vec<bool>, DatabaseError> {
-        let mut names = Vec::new();
-        let mut versions = Vec::new();
-        let mut values = Vec::new();
-        for (name, former_version, value) in rows {
-            let version = former_version + 1;
-            let (blinded, sealed) = seal_company_row(&self.secret, name, version, value);
-            values.push(sealed);
-            names.push(blinded);
-            versions.push(version);
+        let before = load_earlier()?;
+        if before.is_empty() {
+            return Ok(());
         }
-
-        let written = self
-            .session()
-            .query(schema::PUT_COMPANY, &[&names, &versions, &values])?;
-        let written = written
-            .iter()
-            .map(|row| row.try_get(0))
-            .collect::<Result<BTreeSet<&str>, _>>()?;
-        Ok(names
-            .iter()
-            .map(|name| written.contains(name.as_str()))
-            .collect())
+        std::thread::sleep(super::LeaseTiming::default().lease);
+        if load_earlier()?.iter().all(|row| before.contains(row)) {
+            Ok(())
+        } else {
+            Err(DatabaseError::Older)
+        }
     }
 
-    /// Seals the vaults, the settings and the shared rows under another secret, all at once.
+    /// Counts the changes that the shards of an earlier version have published to each other.
+    pub fn count_published_changes(&self) -> Result<i64, DatabaseError> {
+        Ok(self.query_one(schema::PUBLISHED_CHANGES, &[])?.try_get(0)?)
+    }
+
+    /// Empties the values of those changes, which hold secrets that the company may replace. Each is
+    /// still among the rows of the shard that made it.
+    pub fn empty_published_changes(&self) -> Result<(), DatabaseError> {
+        self.query_one(schema::EMPTY_PUBLISHED, &[]).map(drop)
+    }
+
+    /// Seals the vaults and the settings under another secret, all at once.
     /// Afterwards this value opens nothing. Returns `false`, and changes nothing, if a shard has a
     /// writer or gets one meanwhile.
     pub fn replace_secret(&self, new: &Secret) -> Result<bool, DatabaseError> {
@@ -401,41 +332,8 @@ impl Database {
             settings.push(new.seal("settings", &shard, &self.load_settings(row.shard)?));
         }
 
-        let mut known = BTreeMap::new();
-        let mut former_names = Vec::new();
-        let mut names = Vec::new();
-        let mut values = Vec::new();
-        loop {
-            let page = self.load_company_rows(&known)?;
-            if page.is_empty() {
-                break;
-            }
-
-            for row in page {
-                let (name, value) = seal_company_row(new, &row.name, row.version, &row.value);
-                former_names.push(self.secret.blind(&row.name));
-                names.push(name);
-                values.push(value);
-                // A row comes a second time only if somebody has changed it meanwhile.
-                if known.insert(row.name, row.version).is_some() {
-                    return Ok(false);
-                }
-            }
-        }
-
-        let version: i64 = known.values().sum();
         let proof = new.seal("proof", "", &[]);
-        let parameters: Parameters<'_> = &[
-            &numbers,
-            &positions,
-            &vaults,
-            &settings,
-            &version,
-            &former_names,
-            &names,
-            &values,
-            &proof,
-        ];
+        let parameters: Parameters<'_> = &[&numbers, &positions, &vaults, &settings, &proof];
         let replaced = self.session().query(schema::REPLACE_SECRET, parameters)?;
         Ok(!replaced.is_empty())
     }
@@ -483,7 +381,6 @@ impl Database {
             .unwrap_or_default();
         let writer = row.try_get(2)?;
         let position = row.try_get(3)?;
-        let company_version = row.try_get(5)?;
 
         // No shard gets this far. A home that saved such a position as seen would never serve
         // again.
@@ -497,7 +394,6 @@ impl Database {
             writer,
             position,
             notice,
-            company_version,
         })
     }
 
@@ -542,15 +438,15 @@ impl Database {
             .map_err(|_| DatabaseError::WrongSecret)
     }
 
-    /// Runs a statement that only reads, and returns its first row. An empty result means that the
-    /// shard does not exist.
+    /// Runs a statement that may be sent again, and returns its first row. An empty result means
+    /// that the shard does not exist.
     fn query_one(
         &self,
         sql: &'static str,
         parameters: Parameters<'_>,
     ) -> Result<Row, DatabaseError> {
         let mut session = self.session();
-        // The connection may have broken while it was idle, and these statements change nothing.
+        // The connection may have broken while it was idle.
         let rows = session
             .query(sql, parameters)
             .or_else(|fault| match fault.kind() {
@@ -563,19 +459,6 @@ impl Database {
     pub(super) fn session(&self) -> MutexGuard<'_, Session> {
         self.session.lock().unwrap_or_else(PoisonError::into_inner)
     }
-}
-
-/// The blinded name and the sealed value of a shared row.
-pub(super) fn seal_company_row(
-    secret: &Secret,
-    name: &str,
-    version: i64,
-    value: &[u8],
-) -> (String, Vec<u8>) {
-    let blinded = secret.blind(name);
-    let plain = Zeroizing::new([name.as_bytes(), &[0], value].concat());
-    let sealed = secret.seal("company", &format!("{blinded}/{version}"), &plain);
-    (blinded, sealed)
 }
 
 /// A position that no shard has reached: the microseconds since 1970. No shard commits a million

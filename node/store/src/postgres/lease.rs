@@ -23,10 +23,6 @@ impl LeasedShard for Shard {
         self.holds_lease()
     }
 
-    fn is_current(&self) -> bool {
-        self.is_current()
-    }
-
     fn unconfirmed_for(&self) -> Option<Duration> {
         self.unconfirmed_for()
     }

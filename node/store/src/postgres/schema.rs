@@ -28,15 +28,13 @@ pub(super) const EXISTING_PARTS: &str = "
 pub(super) const VERSIONS: &str = "SELECT version FROM allod_store.format";
 pub(super) const PROOF: &str = "SELECT proof FROM allod_store.format";
 
-pub(super) const SHARDS: &str = "
-    SELECT shard, state, writer::text, position, notice,
-        (SELECT coalesce(sum(version), 0) FROM allod_store.company)::bigint
-    FROM allod_store.shard ORDER BY shard";
+pub(super) const SHARDS: &str =
+    "SELECT shard, state, writer::text, position, notice FROM allod_store.shard ORDER BY shard";
 pub(super) const VAULT: &str = "SELECT vault FROM allod_store.shard WHERE shard = $1";
 pub(super) const SETTINGS: &str = "SELECT settings FROM allod_store.shard WHERE shard = $1";
 pub(super) const ADD_SHARD: &str = "
     INSERT INTO allod_store.shard (shard, state, position, vault, settings) \
-        VALUES ($1, 'filling', $2, $3, $4)
+        VALUES ($1, 'filling', 0, $2, $3)
     ON CONFLICT DO NOTHING RETURNING shard";
 pub(super) const REPLACE_SETTINGS: &str =
     "UPDATE allod_store.shard SET settings = $2 WHERE shard = $1 AND state = 'filling'";
@@ -116,40 +114,27 @@ pub(super) const MARK_WENT_BACK: &str = "
 
 pub(super) const SIZE: &str = "SELECT pg_total_relation_size('allod_store.sealed')";
 
-pub(super) const READ_COMPANY: &str = "
-    SELECT name, version, value FROM allod_store.company
-    WHERE (name, version) NOT IN (SELECT * FROM unnest($1::text[], $2::bigint[])) \
-        ORDER BY name LIMIT $3";
-/// Writes each row whose version is the next one, and returns the names of those.
-pub(super) const PUT_COMPANY: &str = "
-    WITH x AS (SELECT * FROM unnest($1::text[], $2::bigint[], $3::bytea[]) x(name, version, value)),
-    added AS (INSERT INTO allod_store.company SELECT * FROM x WHERE version = 1 \
-        ON CONFLICT DO NOTHING RETURNING name),
-    changed AS (
-        UPDATE allod_store.company c SET version = x.version, value = x.value FROM x
-        WHERE c.name = x.name AND c.version = x.version - 1 RETURNING c.name)
-    SELECT name FROM added UNION ALL SELECT name FROM changed";
+/// Only earlier versions have added rows to the table `company`.
+pub(super) const PUBLISHED_CHANGES: &str =
+    "SELECT coalesce(sum(version), 0)::bigint FROM allod_store.company";
+pub(super) const EMPTY_PUBLISHED: &str = "
+    WITH emptied AS (UPDATE allod_store.company SET value = '' WHERE value <> '') SELECT 1";
 
-/// Replaces all that the secret seals, unless a shard has moved on from the positions `$2` or the
-/// shared rows from the version `$5`. The positions grow, so that a takeover which has begun
-/// misses.
+/// Replaces all that the secret seals, unless a shard has moved on from the positions `$2`. The
+/// positions grow, so that a takeover which has begun misses.
 pub(super) const REPLACE_SECRET: &str = "
     WITH locked AS (SELECT shard, position FROM allod_store.shard FOR UPDATE),
     idle AS (
         SELECT FROM (SELECT coalesce(array_agg(position ORDER BY shard), '{}') AS positions \
             FROM locked) x
-        WHERE positions = $2::bigint[] AND (SELECT coalesce(sum(version), 0) \
-            FROM allod_store.company)::bigint = $5),
+        WHERE positions = $2::bigint[]),
     shards AS (
         UPDATE allod_store.shard s \
             SET vault = x.vault, settings = x.settings, notice = NULL, position = s.position + 1
         FROM idle, unnest($1::int[], $3::bytea[], $4::bytea[]) x(shard, vault, settings) \
             WHERE s.shard = x.shard),
-    shared AS (
-        UPDATE allod_store.company c SET name = x.name, value = x.value
-        FROM idle, unnest($6::text[], $7::text[], $8::bytea[]) x(former, name, value) \
-            WHERE c.name = x.former)
-    UPDATE allod_store.format SET proof = $9 FROM idle RETURNING version";
+    emptied AS (UPDATE allod_store.company SET value = '' FROM idle)
+    UPDATE allod_store.format SET proof = $5 FROM idle RETURNING version";
 
 /// The statements of an upgrade, which share one transaction.
 pub(super) const UPGRADE_VERSION: &str =
@@ -170,8 +155,6 @@ pub(super) const UPGRADE_WRITE: &str = "
     DELETE FROM allod_store.sealed WHERE ctid = ANY(ARRAY(
         SELECT (SELECT ctid FROM allod_store.sealed WHERE shard = $1 AND key = k)
         FROM x WHERE v IS NULL))";
-pub(super) const UPGRADE_COMPANY: &str =
-    "UPDATE allod_store.company SET name = $2, value = $3 WHERE name = $1";
 
 /// A role without `pg_monitor` sees the replicas, but not how they follow.
 pub(super) const REPLICAS: &str = "

@@ -1,8 +1,6 @@
-//! The company's secret, which seals the vaults and the shared rows. It never enters the database.
+//! The company's secret, which seals the vaults and the settings. It never enters the database.
 
-use allod_crypto::{
-    Aad, Domain, OpenError, Padding, SecretKey, Zeroizing, hkdf, hmac16, open, seal,
-};
+use allod_crypto::{Aad, Domain, OpenError, Padding, SecretKey, Zeroizing, hkdf, open, seal};
 use allod_platform::rng;
 
 /// The shortest secret. It must be random, since nothing slows down guessing.
@@ -41,12 +39,6 @@ impl Secret {
     pub fn derive(&self, purpose: &str) -> SecretKey {
         self.0
             .derive_parts(&[b"allod/store/for/", purpose.as_bytes()])
-    }
-
-    /// Hides the name of a shared row from the database: returns its keyed hash in hexadecimal.
-    pub(super) fn blind(&self, name: &str) -> String {
-        let tag = hmac16(&self.derive("names"), &[name.as_bytes()]);
-        format!("{:032x}", u128::from_be_bytes(tag))
     }
 
     /// Seals a column's value, so that it opens in no other column or row.

@@ -5,7 +5,6 @@
 //! commit, so the two never serve at once. Even where clocks fail, the fence in each statement
 //! keeps the former writer from committing.
 
-mod company;
 mod writing;
 
 use std::{
@@ -22,7 +21,6 @@ use std::{
 use allod_core::lease::ShardEnd;
 use allod_crypto::Zeroizing;
 
-pub use self::company::{CURRENT_FOR, CompanyPoll};
 use self::writing::Writer;
 pub(super) use self::writing::{Change, RangeRows};
 use super::{
@@ -116,9 +114,6 @@ struct Status {
     members: Vec<(ShardRow, Instant)>,
     notice: ShardNotice,
     is_notice_sent: bool,
-    last_poll: Option<CompanyPoll>,
-    /// The last poll whose shared rows this writer has adopted.
-    adopted: Option<CompanyPoll>,
 }
 
 impl Status {
@@ -152,8 +147,6 @@ impl Shard {
             members: Vec::new(),
             notice: ShardNotice::default(),
             is_notice_sent: false,
-            last_poll: None,
-            adopted: None,
         };
 
         let shard = Arc::new(Self {
@@ -267,7 +260,6 @@ impl Shard {
                 .map(|shard| known.marks.position(shard))
                 .collect()
         };
-        let began = DualInstant::now();
         let rows = self.load_and_stop_rewound(&mut session, &marks);
 
         let mut known = self.status();
@@ -276,10 +268,6 @@ impl Shard {
         // timer. While the database was away, the writers could not commit either.
         let previous = std::mem::take(&mut known.members);
         for row in rows? {
-            known.last_poll = Some(CompanyPoll {
-                version: row.company_version,
-                began,
-            });
             known
                 .marks
                 .raise(row.shard, row.position - UNCONFIRMED_COMMITS_MAX);

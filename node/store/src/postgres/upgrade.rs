@@ -20,8 +20,8 @@ use allod_protocol::{
 use allod_upgrade::{Context, Upgrade};
 
 use super::{
-    Database, DatabaseError, DatabaseTarget, LeaseTiming, Secret, ShardRow, ShardState,
-    database::seal_company_row, schema, session::Parameters,
+    Database, DatabaseError, DatabaseTarget, LeaseTiming, Secret, ShardRow, ShardState, schema,
+    session::Parameters,
 };
 
 /// The most rows that one statement reads or writes.
@@ -59,7 +59,7 @@ impl Database {
         self.change_one(schema::UPGRADE_VERSION, &[&version, &schema::VERSION])?;
 
         let rng = &mut rng();
-        for (index, shard) in shards.iter().enumerate() {
+        for shard in &shards {
             let number = i32::from(shard.shard);
             let row = self.change_one(schema::UPGRADE_SHARD, &[&number, &shard.position])?;
             let vault = Vault::read(&self.open_column("vault", shard.shard, &row)?)
@@ -73,9 +73,6 @@ impl Database {
                 name_database: DatabaseTarget::name_of,
             };
 
-            if index == 0 {
-                self.upgrade_shared_items(upgrade, &mut context)?;
-            }
             // A shard that is being filled gets all its rows again.
             if shard.state != ShardState::Filling {
                 let rows = ShardRows::new(self, number);
@@ -113,33 +110,6 @@ impl Database {
     ) -> Result<tokio_postgres::Row, DatabaseError> {
         let changed = self.session().query(sql, parameters)?;
         changed.into_iter().next().ok_or(DatabaseError::Older)
-    }
-
-    /// Each item keeps its version, which the shards have agreed on.
-    fn upgrade_shared_items(
-        &self,
-        upgrade: Upgrade,
-        context: &mut Context<'_>,
-    ) -> Result<(), DatabaseError> {
-        let mut known = BTreeMap::new();
-        loop {
-            let page = self.load_company_rows(&known)?;
-            if page.is_empty() {
-                return Ok(());
-            }
-
-            for row in page {
-                let old = (row.name, row.value);
-                let new = upgrade.shared_item(old.clone(), context);
-                let new = new.map_err(DatabaseError::Upgrade)?;
-                if new != old {
-                    let (name, value) = seal_company_row(&self.secret, &new.0, row.version, &new.1);
-                    let parameters: Parameters<'_> = &[&self.secret.blind(&old.0), &name, &value];
-                    self.session().query(schema::UPGRADE_COMPANY, parameters)?;
-                }
-                known.insert(new.0, row.version);
-            }
-        }
     }
 
     fn write(&self, shard: i32, batch: &Batch) -> Result<(), DatabaseError> {

@@ -9,9 +9,7 @@ use allod_crypto::{
     sha256,
 };
 use allod_protocol::{
-    model::{address::to_multiaddr, id::CodeId},
-    step::store::StoreResult,
-    wire::opening::commit_to,
+    model::address::to_multiaddr, step::store::StoreResult, wire::opening::commit_to,
 };
 use serde::Deserialize;
 
@@ -85,7 +83,7 @@ pub(super) fn convert_scans(rows: &mut Rows<'_>, names: &CodeNames) -> StoreResu
 }
 
 /// Returns a code's new id and its new row. Every shard comes to the same ones.
-pub(super) fn convert_code(rows: &Rows<'_>, old: &OldRow) -> StoreResult<(Id, NewRow)> {
+fn convert_code(rows: &Rows<'_>, old: &OldRow) -> StoreResult<(Id, NewRow)> {
     let mut old = old.fields();
     let code: Code<'_> = old.read()?;
     let ask_and_is_front = old.pass::<(Option<PlannedAsk<'_>>, bool)>()?;
@@ -116,11 +114,6 @@ pub(super) fn convert_code(rows: &Rows<'_>, old: &OldRow) -> StoreResult<(Id, Ne
     let is_checkout = false;
     new.put(is_checkout);
     Ok((id, new))
-}
-
-/// The name under which shards share the code with this id.
-pub(super) fn item_name(id: Id) -> String {
-    format!("code/{}", CodeId::from_bytes(id).to_full_string())
 }
 
 /// Both sides kept the same six words. They stay, and stand in for what an opening draws.

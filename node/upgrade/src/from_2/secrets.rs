@@ -116,17 +116,6 @@ fn convert_relays(rows: &mut Rows<'_>) -> StoreResult<()> {
     Ok(())
 }
 
-/// The list of relays as shards share it, each with its login.
-pub(super) fn shared_relays(old: &OldRow) -> StoreResult<NewRow> {
-    let mut relays = Vec::new();
-    for (relay, url, sells, areas) in old.read::<Vec<Relay<'_>>>()? {
-        let login = url.filter(|url| split_login(url).login_version.is_some());
-        let slot = login.map(|url| Some(url.as_bytes()));
-        relays.push(((relay, url.map(split_login), sells, areas), slot));
-    }
-    Ok(NewRow::of(relays))
-}
-
 /// Splits a system's row into its name, its new row, and its webhook with all its secrets.
 fn split_system(old: &OldRow) -> StoreResult<(&str, NewRow, Option<NewRow>)> {
     let mut old = old.fields();
@@ -139,14 +128,6 @@ fn split_system(old: &OldRow) -> StoreResult<(&str, NewRow, Option<NewRow>)> {
     let system = NewRow::of((name, since, answers_rights, progress));
     let webhook = webhook.map(|webhook| NewRow::of((name, webhook, former_secrets)));
     Ok((name, system, webhook))
-}
-
-/// A system as shards share it.
-pub(super) fn shared_system(old: &OldRow) -> StoreResult<NewRow> {
-    let (_, mut system, webhook) = split_system(old)?;
-    let webhook = webhook.map(NewRow::into_bytes);
-    system.put(webhook.as_ref().map(|bytes| Some(bytes.as_slice())));
-    Ok(system)
 }
 
 fn convert_mirror(rows: &mut Rows<'_>) -> StoreResult<()> {
@@ -180,7 +161,7 @@ fn convert_mirror(rows: &mut Rows<'_>) -> StoreResult<()> {
 }
 
 /// The mirror's setting as shards share it.
-pub(super) fn mirror_setting(rows: &Rows<'_>, old: &OldRow) -> StoreResult<NewRow> {
+fn mirror_setting(rows: &Rows<'_>, old: &OldRow) -> StoreResult<NewRow> {
     let (url, old_copies_are_gone, at): (Option<&str>, bool, Time) = old.read()?;
     let database = url.map(|url| name_database(rows, url)).transpose()?;
     let slot = url.map(|url| Some(url.as_bytes()));

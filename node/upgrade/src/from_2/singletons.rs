@@ -1,10 +1,10 @@
-//! Converts the rows that have a fixed name, and what a shard knows of the shared items.
+//! Converts the rows that have a fixed name.
 
 use std::collections::BTreeSet;
 
 use allod_protocol::step::store::StoreResult;
 
-use super::codes::{CodeIds, item_name};
+use super::codes::CodeIds;
 use crate::{
     fields::{Id, NewRow, OldRow, Opaque, Time},
     report::Loss,
@@ -51,7 +51,7 @@ pub(super) fn convert_of_company(rows: &mut Rows<'_>, code_ids: &CodeIds) -> Sto
     if rows.get(&key("domain"))?.is_some() {
         rows.losses.push(Loss::DomainFile);
     }
-    rename_shared_items(rows, code_ids)
+    Ok(())
 }
 
 /// The earlier program kept one backup at one relay, without a version.
@@ -100,35 +100,5 @@ fn convert_confirmed_senders(rows: &mut Rows<'_>) -> StoreResult<()> {
     let mut new = NewRow::of(confirmed);
     new.copy(old.rest());
     rows.put(&key("documents.said"), new);
-    Ok(())
-}
-
-/// The new name of a shared item that is no code, if it has one.
-pub(super) fn renamed_item(name: &str) -> Option<String> {
-    (name == "markets/").then(|| "relays/".to_owned())
-}
-
-/// A shard lists the items that it has agreed on, and those that it has yet to publish. Each key
-/// ends with the item's blinded name.
-fn rename_shared_items(rows: &mut Rows<'_>, code_ids: &CodeIds) -> StoreResult<()> {
-    for table in *b"}_" {
-        rows.for_each(&[table], &mut |rows, key, old| {
-            let (name, version): (&str, i64) = old.read()?;
-            let code = || code_ids.iter().find(|(old, _)| item_name(**old) == name);
-            let new_name = if name.starts_with("code/") {
-                code().map(|(_, new)| item_name(*new))
-            } else {
-                renamed_item(name)
-            };
-
-            if let Some(new_name) = new_name {
-                let tag = rows.tag("shared", new_name.as_bytes());
-                let new_key = [&key[..key.len().saturating_sub(tag.len())], &tag].concat();
-                rows.delete(key);
-                rows.put(&new_key, NewRow::of((new_name, version)));
-            }
-            Ok(())
-        })?;
-    }
     Ok(())
 }

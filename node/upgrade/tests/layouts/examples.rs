@@ -31,7 +31,6 @@ const SOURCE: &str = r#"
     kinds! { 7 => Noted(Note), }
 
     const COUNTS: &str = "counts";
-    const SHARED: SharedKind = SharedKind { prefix: "login", rank: 21, ids: list };
     const TABLES: &str = "CREATE TABLE allod_store.shard (shard int)";
     fn counts_key() -> Key { Key::meta(COUNTS) }
     fn notes_key() -> Key { Key::table(Table::Rows).join(&owner).join(&number) }
@@ -87,7 +86,6 @@ fn a_change_of_the_bytes_is_refused_and_named() {
             "code Key::table(",
         ),
         ("b\"kind\"", "b\"sort\"", "code self.tag("),
-        ("\"login\"", "\"account\"", "shared \"login\""),
         (
             "(shard int)",
             "(shard int); CREATE TABLE more (name text)",

@@ -7,7 +7,6 @@
 //! | `kind`, `extra` | the number and the type of a log entry's body, or of an extra |
 //! | `table`, `key` | a row of `tables!` or of `keys!` |
 //! | `code` | an expression that builds a key, names a `Meta` row or blinds a tag |
-//! | `shared` | the name and the rank of a kind of shared item |
 //! | `relay`, `postgres` | a statement of that schema |
 //!
 //! Constants are replaced by their values, and paths lose their modules. Types of the same name
@@ -47,7 +46,7 @@ const CONSTANTS: [&str; 3] = ["NAME", "TYPE", "VERSION"];
 const ENCODINGS: [&str; 3] = ["Deserialize", "Packed", "Serialize"];
 /// A file without one of these is only read for a type that another one uses.
 const SIGNS: &str = "Coded|Packed|erialize for|Deserialize<|const NAME:|const TYPE:|Key::|.join(&|.as_bytes())|\
-                     SharedKind|tables!|keys!|kinds!|extras!|CREATE TABLE";
+                     tables!|keys!|kinds!|extras!|CREATE TABLE";
 /// The types of other crates that may be stored. Their encoding is part of their crates' interface.
 const FOREIGN: &str = "BTreeMap BTreeSet Box ByteBuf Date Duration HashMap IpAddr Option PathBuf \
                        PhantomData SmolStr String Vec Zeroizing";
@@ -189,14 +188,6 @@ impl Lister<'_> {
             let before = |distance| at(tokens, index.wrapping_sub(distance));
 
             let (sort, code) = match (before(3), before(1), token.text.as_str()) {
-                (_, "SharedKind", "{") if at(&token.inner, 1) == ":" => {
-                    let fields = split_list(&token.inner)
-                        .filter(|field| matches!(at(field, 0), "prefix" | "rank"));
-                    (
-                        "shared",
-                        fields.flat_map(|field| &field[2..]).cloned().collect(),
-                    )
-                }
                 ("Key", "meta" | "bucket_prefix", "(") => {
                     ("code", tokens[index - 3..=index].to_vec())
                 }

@@ -23,11 +23,11 @@ use crate::{
     },
     sharing::ask,
     step::{
-        command,
         command::{
-            AnyOutput, CodeAddresses, CodeView, Command, Invite, PairingAsk, PairingStage,
+            self, AnyOutput, CodeAddresses, CodeView, Command, Invite, PairingAsk, PairingStage,
             PeerState, Ticket, WordsComparison,
         },
+        shard,
         store::StoreResult,
         tx::{StepResult, Tx},
     },
@@ -40,6 +40,7 @@ impl EngineState {
         tx: &mut Tx<'_>,
         invite: Invite,
     ) -> StepResult<AnyOutput> {
+        shard::require_first(tx)?;
         let Invite {
             lifetime,
             account,
@@ -54,7 +55,7 @@ impl EngineState {
         }
 
         let ask = plan_ask(tx, ask, tx.wall().after(lifetime))?;
-        // Shards publish what a command changes, so a handshake must not be the one to draw these.
+        // The invitation's card and its handshake are signed with these.
         if subject::is_company(tx)? {
             company_key::ensure(tx)?;
             card_key::ensure(tx)?;
@@ -135,6 +136,7 @@ impl EngineState {
         text: &str,
         petname: Option<String>,
     ) -> StepResult<()> {
+        shard::require_first(tx)?;
         if let Some(name) = &petname
             && !crate::peer::petname::is_valid_petname(name)
         {

@@ -21,7 +21,7 @@ use crate::{
         },
     },
     sharing::{ask::Ask, clauses::sets, recipients, terms},
-    step::{command::Recipient, shared, store::StoreResult, tx::Tx},
+    step::{command::Recipient, shard, store::StoreResult, tx::Tx},
     wire::{
         card::{Card, CardAddress, CardBody, CardContent, CardTerms, Entrance, FiledCard, Filing},
         extras::Speaks,
@@ -47,13 +47,13 @@ impl Issuer {
     ) -> StoreResult<Vec<FiledCard>> {
         let content = if source.is_withdrawn {
             CardContent::Withdrawn
-        } else if self.is_full && source.invitation.is_none() {
+        } else if source.invitation.is_none() && (self.is_full || shard::is_later(tx)?) {
             CardContent::Full
         } else {
             CardContent::Sealed(self.make_card(tx, source)?.seal(&source.secret, tx.rng))
         };
 
-        let shard = shared::load_shard(tx)?.unwrap_or_default();
+        let shard = shard::load_number(tx)?.unwrap_or_default();
         let file = |key: &SigningIdentity| {
             let filing = Filing {
                 address: CardAddress {

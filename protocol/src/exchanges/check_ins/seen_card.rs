@@ -16,8 +16,9 @@ use crate::{
         relay::RelayUrl,
     },
     peer::{
-        card_key, company_key, domain, pairing,
+        card_key, company_key, domain,
         pairing::{
+            self,
             card_check::SiteKey,
             checkout_link::ListedCheckout,
             invitation::{Scanned, parse_scanned},
@@ -28,7 +29,6 @@ use crate::{
     sharing::grant::hex,
     step::{
         command::{AskDirection, PeerState, PreviewView},
-        shared,
         store::StoreResult,
         task::Task,
         tx::{StepResult, Tx},
@@ -190,8 +190,8 @@ impl SeenCard {
 
     /// The id that a new relationship gets. It follows from this scan under a key of our own, so
     /// that values can be filled in for it beforehand.
-    pub(crate) fn new_person(&self, tx: &Tx<'_>) -> StoreResult<RelationshipId> {
-        shared::with_shard_byte(tx, tx.invitation_tag(&self.fetched.nonce).into())
+    pub(crate) fn new_person(&self, tx: &Tx<'_>) -> RelationshipId {
+        tx.invitation_tag(&self.fetched.nonce).into()
     }
 
     /// Refuses a check-in that would link her to an account other than the `agreed` one. Whoever
@@ -224,7 +224,7 @@ impl SeenCard {
         };
         let person = match &known {
             Some(peer) => peer.id,
-            None => self.new_person(tx)?,
+            None => self.new_person(tx),
         };
         let known = known.map(|peer| peer.petname);
         let name = self.name();

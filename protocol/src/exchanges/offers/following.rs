@@ -171,8 +171,8 @@ impl Following {
         standing: &[OwnOffer],
     ) -> StepResult<()> {
         let changes_too_often = self.changes.is_some_and(|(count, _)| count > CHANGES_MAX);
-        // Two shards that publish at once can pass the limit together, and a follower takes no more
-        // than that.
+        // Shards of an earlier version may have passed the limit together, and a follower takes no
+        // more than that.
         let followed = standing
             .iter()
             .filter(|own| self.categories.contains(&own.offer.category));

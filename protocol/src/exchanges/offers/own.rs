@@ -254,27 +254,6 @@ impl OwnOffer {
         )?)
     }
 
-    /// Returns our own row for a standing offer that another shard has validated and issued, and
-    /// creates the row if we have none. The caller saves it.
-    pub(super) fn adopt(tx: &mut Tx<'_>, id: OfferId, mut offer: Offer) -> StoreResult<Self> {
-        if let Some(known) = Self::find(tx, id)? {
-            return Ok(Self {
-                ended: None,
-                ..known
-            });
-        }
-
-        // The index needs a different issue time for each offer.
-        while tx.has(&issued_key(offer.issued))? {
-            offer.issued = offer.issued.after(Duration::from_millis(1));
-        }
-
-        SellerRow::update(tx, |shop| {
-            shop.last_issued = shop.last_issued.max(offer.issued)
-        })?;
-        Self::register(tx, id, offer, Audience::Everybody, Timestamp::default())
-    }
-
     /// Counts and indexes a new offer, and schedules its expiry. The caller saves it.
     fn register(
         tx: &mut Tx<'_>,

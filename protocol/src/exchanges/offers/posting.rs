@@ -19,7 +19,7 @@ use crate::{
     },
     step::{
         secret::StoredKey,
-        shared,
+        shard,
         store::StoreResult,
         table::Key,
         task::Task,
@@ -45,7 +45,7 @@ const OFFERS_AT_ONCE: usize = 100;
 /// choices have one reader.
 fn selling_relays(tx: &Tx<'_>) -> StoreResult<Vec<Relay>> {
     let mut own_relays = relays::load_with_logins(tx)?;
-    let is_seller = shared::load_shard(tx)?.is_none_or(|shard| shard == SELLING_SHARD);
+    let is_seller = shard::load_number(tx)?.is_none_or(|number| number == SELLING_SHARD);
     own_relays.retain(|relay| is_seller && !relay.sells.is_empty());
     Ok(own_relays)
 }

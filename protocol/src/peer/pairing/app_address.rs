@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 use crate::{
     model::codec::Coded,
     step::{
-        shared::{self, SharedKind},
         store::StoreResult,
         table::Key,
         task::Task,
@@ -28,31 +27,8 @@ impl AppRow {
 
     fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Self::key(), self);
-        SHARED.note_changed(tx, "");
     }
 }
-
-/// All shards of a company have one address.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "app",
-    rank: 55,
-    ids: |tx| {
-        let row: Option<AppRow> = tx.get(&AppRow::key())?;
-        Ok(row.iter().map(|_| String::new()).collect())
-    },
-    read: |tx, _| {
-        let row: Option<AppRow> = tx.get(&AppRow::key())?;
-        Ok(row.map(|row| row.encode()))
-    },
-    adopt: |tx, _, bytes| {
-        let row = match bytes {
-            Some(bytes) => shared::decode(bytes)?,
-            None => AppRow::default(),
-        };
-        row.save(tx);
-        Ok(())
-    },
-};
 
 /// The app's URL, if one is set.
 pub(crate) fn load(tx: &Tx<'_>) -> StoreResult<Option<String>> {

@@ -12,7 +12,7 @@ use crate::{
     model::codec::Coded,
     peer::subject,
     step::{
-        shared::{self, SharedKind},
+        shard,
         store::StoreResult,
         table::Key,
         task::Task,
@@ -42,29 +42,9 @@ impl SettingsRow {
 
     fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Self::key(), self);
-        SHARED.note_changed(tx, "");
         tx.note(Note::CardsChanged);
     }
 }
-
-/// All shards of a company have one checkout.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "checkout",
-    rank: 56,
-    ids: |tx| {
-        let row: Option<SettingsRow> = tx.get(&SettingsRow::key())?;
-        Ok(row.iter().map(|_| String::new()).collect())
-    },
-    read: |tx, _| {
-        let row: Option<SettingsRow> = tx.get(&SettingsRow::key())?;
-        Ok(row.map(|row| row.encode()))
-    },
-    adopt: |tx, _, bytes| {
-        let row: SettingsRow = bytes.map(shared::decode).transpose()?.unwrap_or_default();
-        row.save(tx);
-        Ok(())
-    },
-};
 
 /// The settings, if there are any.
 pub(crate) fn load(tx: &Tx<'_>) -> StoreResult<Option<CheckoutSettings>> {
@@ -105,6 +85,7 @@ impl Task for SaveSettings {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
         subject::require_company(tx)?;
+        shard::require_first(tx)?;
         SettingsRow(Some(self.settings)).save(tx);
 
         for mut code in load_checkout_codes(tx)? {
@@ -126,6 +107,7 @@ impl Task for RemoveSettings {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
+        shard::require_first(tx)?;
         SettingsRow(None).save(tx);
         for mut code in load_checkout_codes(tx)? {
             code.withdraw(tx);

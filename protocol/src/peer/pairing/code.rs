@@ -23,8 +23,7 @@ use crate::{
     peer::{arrival::PlannedAsk, card_key, company_key, domain, subject, unreviewed::Unreviewed},
     step::{
         command::CodeAddresses,
-        shared,
-        shared::SharedKind,
+        shard,
         store::{StoreFault, StoreResult},
         table::{Key, Table},
         task::Task,
@@ -56,30 +55,6 @@ pub(crate) struct CodeRow {
 
 impl Coded for CodeRow {}
 
-/// Every shard answers every code. None is ever removed.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "code",
-    rank: 60,
-    ids: |tx| {
-        Ok(CodeRow::load_all(tx)?
-            .iter()
-            .map(|row| row.id.to_full_string())
-            .collect())
-    },
-    read: |tx, id| {
-        let Some(id) = CodeId::parse(id) else {
-            return Ok(None);
-        };
-        let row: Option<CodeRow> = tx.get(&Key::code(id))?;
-        Ok(row.map(|row| row.encode()))
-    },
-    adopt: |tx, _, bytes| {
-        let row: CodeRow = shared::decode(bytes.ok_or(shared::UNREADABLE)?)?;
-        row.save(tx);
-        Ok(())
-    },
-};
-
 impl CodeRow {
     /// Makes and stores a code. `own_addresses` are this node's addresses.
     pub(crate) fn add(
@@ -92,6 +67,7 @@ impl CodeRow {
         if !subject::is_company(tx)? {
             return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
         }
+        shard::require_first(tx)?;
 
         if Self::load_active(tx)?.len() >= CODES_MAX {
             return Err(Refusal::TooManyCodes {
@@ -105,9 +81,7 @@ impl CodeRow {
                 let (ways, _) = InvitationMailboxes::prepare_ways(tx, own_addresses)?;
                 ways
             }
-            CodeAddresses::Shards(multiaddrs) | CodeAddresses::Front(multiaddrs) => {
-                Self::ways_with_addresses(tx, multiaddrs)?
-            }
+            CodeAddresses::Front(multiaddrs) => Self::ways_with_addresses(tx, multiaddrs)?,
         };
         let is_front = matches!(addresses, CodeAddresses::Front(_));
         let row = Self::create(tx, ways, is_front, ask, is_checkout)?;
@@ -170,7 +144,6 @@ impl CodeRow {
 
     pub(super) fn save(&self, tx: &mut Tx<'_>) {
         tx.put(&Key::code(self.id), self);
-        SHARED.note_changed(tx, &self.id.to_full_string());
         tx.note(Note::CardsChanged);
     }
 
@@ -254,6 +227,7 @@ impl Task for RemoveCode {
     const MAY_USE_RESERVE: bool = true;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<CodeId> {
+        shard::require_first(tx)?;
         let mut candidates = CodeRow::load_active(tx)?;
         candidates.retain(|row| {
             self.code.len() > CodeId::PREFIX.len()
@@ -273,7 +247,7 @@ impl Task for RemoveCode {
 }
 
 /// Makes all that a thief may have of the counter useless. It withdraws every code, moves the counter
-/// of each shard to new mailboxes, replaces the company's key and its card key, and makes a new code
+/// to new mailboxes, replaces the company's key and its card key, and makes a new code
 /// for each old one, with the same ask and addresses.
 ///
 /// Its output is each old id with the new one. A code that has no address gets none if we have no
@@ -288,6 +262,8 @@ impl Task for ReplaceCodes {
         if !subject::is_company(tx)? {
             return Err(Refusal::OnlyCompaniesHaveCodes {}.into());
         }
+        shard::require_first(tx)?;
+
         invitation_mailboxes::replace_counter_mailboxes(tx)?;
         company_key::replace(tx)?;
         card_key::replace(tx)?;

@@ -10,7 +10,6 @@ use super::invitation::{InvitationRow, InvitationState};
 use crate::{
     model::{id::InvitationId, limits::STEP_WRITES_MAX, time::Timestamp},
     step::{
-        shared,
         store::StoreResult,
         table::{Key, Table},
         tx::Tx,
@@ -98,14 +97,13 @@ impl InvitationIndex {
 /// The invitation that a genuine first message belongs to.
 pub(super) type MatchedInvitation = (InvitationId, InvitationRow, Invitation);
 
-/// The id for an invitation with this name: a keyed hash of the name, whose last byte is our
-/// shard's number if we are a shard.
-pub(super) fn id_for(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<InvitationId> {
-    shared::with_shard_byte(tx, tx.invitation_tag(name).into())
+/// The id for an invitation with this name: a keyed hash of the name.
+pub(super) fn id_for(tx: &Tx<'_>, name: &[u8; 16]) -> InvitationId {
+    tx.invitation_tag(name).into()
 }
 
-/// The id of the stored invitation of this name. Its last byte may be any, since the home may have
-/// become a shard meanwhile, or have ceased to be one.
+/// The id of the stored invitation of this name. Its last byte may be any, since an earlier version
+/// put its shard's number there.
 pub(super) fn find_id_by_name(tx: &Tx<'_>, name: &[u8; 16]) -> StoreResult<Option<InvitationId>> {
     let prefix = Key::table(Table::Invitations).join(&tx.invitation_tag(name)[..15]);
     let rows = tx.scan_raw(&prefix, None, 1)?;

@@ -4,7 +4,6 @@
 //!
 //! A person has new ones for each invitation, so that two invitations share nothing. A company has
 //! one lasting set for all its invitations and codes, since a relay allows few new mailboxes a day.
-//! Each of its shards draws its own set, so that no two read one mailbox.
 //!
 //! A company's cards name a further set, which takes openings. No backup holds its seed.
 
@@ -28,16 +27,19 @@ use crate::{
         relay::{MailboxAddress, NamedBy, RelayAccess},
         time::Timestamp,
     },
-    peer::{mailboxes, relays, relays::Relay, subject},
+    peer::{
+        mailboxes,
+        relays::{self, Relay},
+        subject,
+    },
     step::{
         effect::{MailboxAudience, OwnMailbox},
         secret::StoredKey,
-        shared,
-        shared::SharedKind,
+        shard,
         store::StoreResult,
         table::{Key, Table},
         task::Task,
-        tx::{Note, StepResult, Tx},
+        tx::{StepResult, Tx},
     },
 };
 
@@ -85,7 +87,7 @@ impl InvitationMailboxes {
         addresses: &[String],
         accesses: &[RelayAccess],
     ) -> StoreResult<(Ways, Option<Self>)> {
-        let dial_addresses = if shared::load_shard(tx)?.is_some() {
+        let dial_addresses = if shard::load_number(tx)?.is_some() {
             // A shard's addresses include its standby's, and either of the two may be the one that
             // serves.
             addresses
@@ -291,7 +293,7 @@ fn ensure_counter_mailboxes(tx: &mut Tx<'_>) -> StoreResult<()> {
     Ok(())
 }
 
-/// The mailboxes of this company's counter, in ascending order of relay. Each shard has its own.
+/// The mailboxes of this company's counter, in ascending order of relay.
 pub(crate) fn counter_mailboxes(tx: &Tx<'_>) -> StoreResult<Vec<MailboxAddress>> {
     let counter = tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(COUNTER_ID))?;
     Ok(counter
@@ -299,7 +301,7 @@ pub(crate) fn counter_mailboxes(tx: &Tx<'_>) -> StoreResult<Vec<MailboxAddress>>
         .unwrap_or_default())
 }
 
-/// This shard's mailboxes for openings, in ascending order of relay.
+/// This company's mailboxes for openings, in ascending order of relay.
 pub(crate) fn opening_mailboxes(tx: &Tx<'_>) -> StoreResult<Vec<OwnMailbox>> {
     let row = tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(OPENINGS_ID))?;
     let derive = |row: InvitationMailboxes| {
@@ -335,77 +337,29 @@ impl Task for ListCounterMailboxes {
     }
 }
 
-/// Changes whenever the company replaces its codes. Its shards share this, and not their seeds.
-#[derive(PartialEq, Serialize, Deserialize)]
-struct CounterGeneration([u8; 16]);
-
-impl Coded for CounterGeneration {}
-
-impl CounterGeneration {
-    fn key() -> Key {
-        Key::meta("counter-generation")
-    }
-
-    fn load(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
-        tx.get(&Self::key())
-    }
-
-    /// Gives this shard's counter new mailboxes, unless it has done so for this generation. The
-    /// present mailboxes stay open as the former counter, and the ones before them are closed. Its
-    /// prekeys and its mailboxes for openings go at once, since they served only withdrawn codes.
-    fn begin(self, tx: &mut Tx<'_>) -> StoreResult<()> {
-        if Self::load(tx)?.as_ref() == Some(&self) {
-            return Ok(());
-        }
-
-        tx.put(&Self::key(), &self);
-        SHARED.note_changed(tx, "");
-
-        Prekeys::load(tx)?.shred_all(tx)?;
-        if let Some(row) = tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(OPENINGS_ID))? {
-            row.close(tx, OPENINGS_ID);
-        }
-
-        if let Some(mut entrance) =
-            tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(COUNTER_ID))?
-        {
-            if let Some(oldest) =
-                tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(FORMER_COUNTER))?
-            {
-                oldest.close(tx, FORMER_COUNTER);
-            }
-            tx.put(&Key::pairing_mailboxes(FORMER_COUNTER), &entrance);
-            entrance.seed = StoredKey::from_key(&SecretKey::random(tx.rng));
-            entrance.save(tx, COUNTER_ID, &[]);
-        }
-        Ok(())
-    }
-}
-
-/// Every shard moves its counter when one does.
-pub(crate) const SHARED: SharedKind = SharedKind {
-    prefix: "counter",
-    rank: 59,
-    // There is one such item at most, and its id is empty.
-    ids: |tx| {
-        Ok(CounterGeneration::load(tx)?
-            .map(|_| String::new())
-            .into_iter()
-            .collect())
-    },
-    read: |tx, _| Ok(CounterGeneration::load(tx)?.map(|generation| generation.encode())),
-    adopt: |tx, _, bytes| {
-        let generation: CounterGeneration = shared::decode(bytes.ok_or(shared::UNREADABLE)?)?;
-        generation.begin(tx)?;
-        tx.note(Note::ProfileChanged);
-        Ok(())
-    },
-};
-
-/// Gives the counter's mailboxes a new seed. Whoever has the old one can read and close the old
-/// mailboxes.
+/// Gives the counter's mailboxes a new seed, since whoever has the old one can read and close them.
+///
+/// The present mailboxes stay open as the former counter, and the ones before them are closed. The
+/// prekeys and the mailboxes for openings go at once, since they served only withdrawn codes.
 pub(super) fn replace_counter_mailboxes(tx: &mut Tx<'_>) -> StoreResult<()> {
-    CounterGeneration(tx.random_bytes()).begin(tx)
+    Prekeys::load(tx)?.shred_all(tx)?;
+    if let Some(row) = tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(OPENINGS_ID))? {
+        row.close(tx, OPENINGS_ID);
+    }
+
+    if let Some(mut entrance) =
+        tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(COUNTER_ID))?
+    {
+        if let Some(oldest) =
+            tx.get::<InvitationMailboxes>(&Key::pairing_mailboxes(FORMER_COUNTER))?
+        {
+            oldest.close(tx, FORMER_COUNTER);
+        }
+        tx.put(&Key::pairing_mailboxes(FORMER_COUNTER), &entrance);
+        entrance.seed = StoredKey::from_key(&SecretKey::random(tx.rng));
+        entrance.save(tx, COUNTER_ID, &[]);
+    }
+    Ok(())
 }
 
 /// Whether a known peer may call at the mailboxes of this invitation.

@@ -118,7 +118,7 @@ impl Pairings {
         let expires = Timestamp::from_millis(expires_s * 1_000);
         let invitation = Invitation::new(secrets.bundle().hash(), ways, expires_s, tx.rng)
             .map_err(|_| Refusal::NoAddress {})?;
-        let id = invitation_index::id_for(tx, &invitation.name())?;
+        let id = invitation_index::id_for(tx, &invitation.name());
 
         let row = InvitationRow {
             state: InvitationState::Open,

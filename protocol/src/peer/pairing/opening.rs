@@ -328,7 +328,7 @@ impl Newcomer {
     }
 }
 
-/// Draws a short number, if possible one that no customer of this shard has.
+/// Draws a short number, if possible one that no customer has.
 fn draw_number(tx: &mut Tx<'_>) -> StoreResult<u16> {
     let mut number = *SHORT_NUMBERS.start();
     for _ in 0..NUMBER_DRAWS_MAX {

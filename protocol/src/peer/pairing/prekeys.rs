@@ -1,4 +1,4 @@
-//! The prekeys of one shard, to which new customers seal their openings
+//! The prekeys of a company, to which new customers seal their openings
 //! (`docs/protocol/counter-codes.md` §6.4).
 //!
 //! A prekey is `Current -> Superseded -> Replaced -> shredded`. It is current for a day. It is
@@ -11,7 +11,11 @@ use allod_crypto::pairing::{Prekey, PrekeySecrets};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    model::{codec::Coded, limits::OPENING_PATIENCE, time::Timestamp},
+    model::{
+        codec::Coded,
+        limits::{CARD_LIFETIME, OPENING_PATIENCE},
+        time::Timestamp,
+    },
     peer::card_key,
     step::{
         job::Job,
@@ -24,7 +28,7 @@ use crate::{
 
 /// How long new cards carry one prekey.
 const CURRENT_FOR: Duration = Duration::from_secs(86_400);
-/// A shard draws one on each day that it runs. A card lasts 14 days and its openings wait 30 at a
+/// A company draws one on each day that it runs. A card lasts 14 days and its openings wait 30 at a
 /// relay, so an older prekey is useless even if a relay has never answered.
 const PREKEYS_MAX: usize = 44;
 
@@ -49,7 +53,7 @@ impl StoredPrekey {
     }
 }
 
-/// All prekeys of this shard, newest first.
+/// All our prekeys, newest first.
 #[derive(Default, Serialize, Deserialize)]
 pub(crate) struct Prekeys(Vec<StoredPrekey>);
 
@@ -112,6 +116,19 @@ impl Prekeys {
     pub(super) fn shred_all(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         let names = self.names(|_| true);
         self.shred(tx, &names)
+    }
+
+    /// Deletes all prekeys without reading them.
+    pub(crate) fn forget_all(tx: &mut Tx<'_>) {
+        tx.delete(&Self::key());
+    }
+
+    /// Whether a relay may still serve a card with one of them, by which a stranger can connect.
+    pub(crate) fn may_be_served(&self, now: Timestamp) -> bool {
+        self.0.iter().any(|prekey| {
+            prekey.replaced_at.is_none()
+                && now.since(prekey.drawn_at) <= CURRENT_FOR + CARD_LIFETIME
+        })
     }
 
     pub(crate) fn is_empty(&self) -> bool {

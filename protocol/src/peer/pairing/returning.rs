@@ -24,7 +24,7 @@ use crate::{
     wire::extras::Account,
 };
 
-/// The customer who has used an invitation. She may belong to another shard.
+/// The customer who has used an invitation.
 pub(crate) struct Returning {
     pub(crate) person: RelationshipId,
     pub(crate) petname: String,
@@ -62,8 +62,8 @@ impl Pairings {
         self.view(id)
     }
 
-    /// Completes the invitation of the returning customer `person`, whose words were the same. If
-    /// she belongs to this shard, the invitation then shows the labels that she has.
+    /// Completes the invitation of the returning customer `person`, whose words were the same. The
+    /// invitation then shows the labels that she has.
     pub(super) fn confirm_returning(
         &mut self,
         tx: &mut Tx<'_>,

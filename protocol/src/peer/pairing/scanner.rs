@@ -23,7 +23,6 @@ use crate::{
     peer::{company_key, domain, platform::Platform},
     step::{
         command::{NodeKind, PairingStage},
-        shared,
         store::StoreResult,
         tx::{StepResult, Tx},
     },
@@ -170,7 +169,6 @@ impl Pairings {
         let scanned = parse_scanned(text)?;
         let addresses = scanned.addresses_for(platform);
         let id = InvitationId::random(tx.rng);
-        let id = shared::with_shard_byte(tx, id)?;
         let mut pairing = Pairing::new(Role::Scanner, tx.now.running + STEP_DEADLINE);
 
         // A different petname means that this is another node at the same address.

@@ -189,8 +189,6 @@ pub enum CodeAddresses {
     /// This node's own.
     #[default]
     Here,
-    /// These multiaddrs of the company's shards.
-    Shards(Vec<String>),
     /// These multiaddrs of a name or a load balancer in front of the company's nodes.
     Front(Vec<String>),
 }

@@ -15,8 +15,8 @@ use allod_protocol::{
     exchanges::check_ins::ReadCard,
     model::{codec::Coded, refusal::Refusal},
     operations::{
-        review, shared,
-        shared::{Item, Join, ListUnpublished, MarkPublished},
+        review,
+        takeover::ShardPlace,
         view::{ListEntries, ListUndeliveredEnds},
     },
     peer::{
@@ -35,12 +35,12 @@ use allod_protocol::{
         terms::{Verb, receipt::IssueReceipt, sets::SetsTask},
     },
     step::{
-        command,
         command::{
-            CheckInState, CheckInTerms, CodeView, Delivery, Direction, GrantState, NodeKind,
+            self, CheckInState, CheckInTerms, CodeView, Delivery, Direction, GrantState, NodeKind,
             OwnCheckInView, PeerState, PeerView, PreviewView, PurgeState, UnconfirmedPurge,
         },
         effect::{Channel, MailboxAudience},
+        store::Batch,
         table::Table,
     },
     wire::{
@@ -1253,49 +1253,79 @@ fn a_shop_whose_disk_is_nearly_full_says_so_and_takes_the_waiting_later() {
     assert_eq!(street.city_of(alice).as_deref(), Some("Lyon"));
 }
 
-/// The items that a company's shards share, as its database holds them.
-#[derive(Default)]
-struct SharedItems(BTreeMap<String, Item>);
+/// The shop as shard 0, and a shard 1 with its relay, its keys and its code. Both take new
+/// customers, as in an earlier version.
+fn with_second_shard(seed: u64) -> (Street, NodeId) {
+    let mut street = Street::new(seed);
+    let world = &mut street.world;
+    let second = world.node("shard", NodeKind::Company, Reach::Private);
+    world.stop(second);
 
-impl SharedItems {
-    /// Has a shard adopt the company's items, and publish its own changes.
-    fn exchange(&mut self, world: &mut World, shard: NodeId, number: u8) {
-        while !world.run_ok(shard, Join(number)) {}
-        for step in shared::split_into_steps(self.0.values().cloned().collect()) {
-            world.run_ok(shard, step);
+    // Each shard has its own mailboxes and prekeys.
+    let first = &world.nodes[street.shop.0].disk;
+    let mut rows = Batch::new();
+    for (key, value) in first.rows() {
+        let is_own = match Table::from_key(key) {
+            Some(Table::PairingMailboxes) => true,
+            Some(Table::CardSecrets) => key[1] == 1,
+            _ => false,
+        };
+        if !is_own {
+            rows.put(key.clone(), value.clone());
         }
-
-        let (mut items, _) = world.run_ok(shard, ListUnpublished);
-        for item in &mut items {
-            item.version += 1;
-            self.0.insert(item.name.clone(), item.clone());
-        }
-        world.run_ok(shard, MarkPublished(items));
     }
+    let mut disk = SimDisk::new(first.vault().to_vec());
+    disk.commit(&rows).unwrap();
+    world.nodes[second.0].disk = disk;
+
+    start_as_second_shard(world, second, None);
+    (street, second)
 }
 
-/// The shop as shard 0, and a second shard that has adopted its relay, its keys and its code.
-fn with_second_shard(seed: u64) -> (Street, NodeId, SharedItems) {
-    let mut street = Street::new(seed);
-    let second = street
-        .world
-        .node("shard", NodeKind::Company, Reach::Private);
-    // Shards have one vault.
-    let vault = street.world.nodes[street.shop.0].disk.vault().to_vec();
-    street.world.stop(second);
-    street.world.nodes[second.0].disk = SimDisk::new(vault);
-    street.world.start(second);
+/// Starts a stopped node as shard 1. With `published_changes` it is separated from shard 0.
+fn start_as_second_shard(world: &mut World, node: NodeId, published_changes: Option<i64>) {
+    world.nodes[node.0].shard = Some(ShardPlace {
+        number: 1,
+        published_changes,
+    });
+    world.start(node);
+    world.run_for(MINUTE);
+}
 
-    let mut items = SharedItems::default();
-    items.exchange(&mut street.world, street.shop, 0);
-    items.exchange(&mut street.world, second, 1);
-    street.world.run_for(MINUTE);
-    (street, second, items)
+#[test]
+fn a_later_shard_takes_the_openings_that_wait_for_it_and_no_new_customer_afterwards() {
+    let (mut street, second) = with_second_shard(96_112);
+    street.world.stop(street.shop);
+    street.world.run_for(DAY / 6);
+    street.world.stop(second);
+    let alice = street.phone("alice", "Lyon");
+    street.lend(alice);
+
+    start_as_second_shard(&mut street.world, second, Some(1));
+    assert_eq!(street.world.known_peers(second).len(), 1);
+    street.wake_shop();
+    for number in 0..6 {
+        let person = street.phone(&format!("p{number}"), "Lyon");
+        street.lend(person);
+    }
+    assert_eq!(street.customers().len(), 6);
+    assert_eq!(street.lend(alice).delivery, Delivery::Delivered);
+    assert_eq!(street.customers().len(), 6, "she stays with her shard");
+
+    // It has stopped filing, so the card of a shop that sleeps still takes loans.
+    street.world.run_for(2 * DAY);
+    street.world.stop(street.shop);
+    street.world.run_for(DAY / 6);
+    let ben = street.phone("ben", "Nice");
+    street.lend(ben);
+    street.wake_shop();
+    assert_eq!(street.city_of(ben).as_deref(), Some("Nice"));
+    assert_eq!(street.world.known_peers(second).len(), 1);
 }
 
 #[test]
 fn shards_share_the_customers_of_one_code_and_none_takes_the_opening_of_another() {
-    let (mut street, second, _) = with_second_shard(96_110);
+    let (mut street, second) = with_second_shard(96_110);
     let shards = [street.shop, second];
     let people = Vec::from_iter((0..12).map(|number| street.phone(&format!("p{number}"), "Lyon")));
     // The second round is that of regulars, who may get the card of either shard.
@@ -1321,7 +1351,7 @@ fn shards_share_the_customers_of_one_code_and_none_takes_the_opening_of_another(
 #[test]
 fn a_shard_that_is_down_or_full_gets_no_new_customers() {
     for is_down in [true, false] {
-        let (mut street, second, _) = with_second_shard(96_111);
+        let (mut street, second) = with_second_shard(96_111);
         if is_down {
             street.world.stop(second);
         } else {
@@ -1335,22 +1365,6 @@ fn a_shard_that_is_down_or_full_gets_no_new_customers() {
         }
         assert_eq!(street.customers().len(), 6);
     }
-}
-
-#[test]
-fn a_restored_shard_adopts_the_card_key_so_that_printed_codes_go_on_working() {
-    let (mut street, second, mut items) = with_second_shard(96_112);
-    let key = street.site_of(street.shop);
-    let backup = street.world.nodes[second.0].backup();
-    street.world.stop_and_restore(second, backup);
-    street.world.run_for(MINUTE);
-    items.exchange(&mut street.world, second, 1);
-    items.exchange(&mut street.world, street.shop, 0);
-
-    assert_eq!(
-        [street.site_of(second), street.site_of(street.shop)],
-        [key; 2]
-    );
 }
 
 #[test]

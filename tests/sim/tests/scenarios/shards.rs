@@ -1,5 +1,5 @@
-//! Customers of a company with several shards: they get in by any that serves, and find their own
-//! again.
+//! A customer's side of a company with several shards, as an earlier version runs them: she gets in
+//! by any that serves, and finds her own again.
 
 use std::time::Duration;
 
@@ -27,7 +27,7 @@ fn company<const N: usize>(seed: u64) -> (World, [NodeId; N], String) {
     let mut world = World::seeded(seed);
     let shards: [NodeId; N] =
         std::array::from_fn(|number| world.company(&format!("shard{number}")));
-    let at = CodeAddresses::Shards(
+    let at = CodeAddresses::Front(
         shards
             .iter()
             .map(|shard| world.nodes[shard.0].addresses().remove(1))

@@ -86,7 +86,7 @@ impl Company {
         node
     }
 
-    /// A new home for this shard, which is a number or `new`. It does not run yet.
+    /// A new home for the shard with this number. It does not run yet.
     pub fn join(&self, shard: &str) -> Node {
         let node = self.node();
         self.store(&node, &["join", "--shard", shard]);

@@ -25,7 +25,6 @@ const LOANS_MAX: usize = 4;
 /// The error of each call is a finding.
 pub struct Customer {
     pub node: Node,
-    pub shard: usize,
     /// What they call the company.
     company: String,
     /// The company's id for them.
@@ -35,10 +34,9 @@ pub struct Customer {
 }
 
 impl Customer {
-    pub fn new(node: Node, number: usize, shard: usize, company: String, person: String) -> Self {
+    pub fn new(node: Node, number: usize, company: String, person: String) -> Self {
         Self {
             node,
-            shard,
             company,
             person,
             ledger: Mutex::new(Ledger {
@@ -124,7 +122,7 @@ impl Customer {
         Ok(awaited)
     }
 
-    /// Reads them at a gateway, and judges the answer. `None` if their shard was away.
+    /// Reads them at a gateway, and judges the answer. `None` if there was no writer.
     pub fn read_at(
         &self,
         gateway: &Gateway,
@@ -174,7 +172,7 @@ impl Customer {
         Ok(())
     }
 
-    /// The acknowledged invoices that their shard's writer lacks.
+    /// The acknowledged invoices that the writer lacks.
     pub fn invoices_lost(&self, writer: &Api) -> Vec<u64> {
         let is_lost = |number: &u64| {
             writer

@@ -1,4 +1,4 @@
-//! The company's nodes: two homes for each shard, which its operator keeps running.
+//! The company's nodes: a writer and a standby, which its operator keeps running.
 
 use std::{
     fs,
@@ -14,10 +14,10 @@ use crate::real::{
     process::{Node, tail},
 };
 
-pub const SHARDS: usize = 2;
+/// An older program needs the option.
+const JOIN: [&str; 3] = ["join", "--shard", "0"];
 
 pub struct Fleet {
-    /// Shard `n` has the homes `2n` and `2n + 1`.
     pub homes: Vec<Node>,
     /// Those of the homes, in the same order.
     pub gateways: Vec<Gateway>,
@@ -39,39 +39,35 @@ impl Fleet {
             fenced: 0,
             files,
         };
-        for shard in 0..SHARDS {
-            let places = [(); 2].map(|()| format!("/ip4/127.0.0.1/udp/{}/quic-v1", free_port()));
-            for (place, letter) in places.iter().zip(["a", "b"]) {
-                let name = format!("shop-{shard}{letter}");
-                let address = format!("127.0.0.1:{}", free_port());
-                let mut node = Node::new(exe, &dir.join(&name), &name, vec![place.clone()]);
-                let words = [
-                    "--standby",
-                    "--gateway",
-                    &address,
-                    "--announce",
-                    &places[0],
-                    "--announce",
-                    &places[1],
-                ];
-                node.run_with = words.map(str::to_owned).to_vec();
+        let places = [(); 2].map(|()| format!("/ip4/127.0.0.1/udp/{}/quic-v1", free_port()));
+        for (place, letter) in places.iter().zip(["a", "b"]) {
+            let name = format!("shop-{letter}");
+            let address = format!("127.0.0.1:{}", free_port());
+            let mut node = Node::new(exe, &dir.join(&name), &name, vec![place.clone()]);
+            let words = [
+                "--standby",
+                "--gateway",
+                &address,
+                "--announce",
+                &places[0],
+                "--announce",
+                &places[1],
+            ];
+            node.run_with = words.map(str::to_owned).to_vec();
 
-                match (shard, letter) {
-                    (0, "a") => {
-                        node.init("sled", "company");
-                        node.store(&["move"], &fleet.files)
-                    }
-                    (_, "a") => node.store(&["join", "--shard", "new"], &fleet.files),
-                    _ => node.store(&["join", "--shard", &shard.to_string()], &fleet.files),
-                }?;
-                begin(&mut node)?;
-                fleet.homes.push(node);
-                fleet.gateways.push(Gateway { address });
+            if letter == "a" {
+                node.init("sled", "company");
+                node.store(&["move"], &fleet.files)?;
+            } else {
+                node.store(&JOIN, &fleet.files)?;
             }
+            begin(&mut node)?;
+            fleet.homes.push(node);
+            fleet.gateways.push(Gateway { address });
         }
 
-        fleet.key = fleet.add_key(0, "programs")?;
-        let writer = fleet.writer(0)?;
+        fleet.key = fleet.add_key("programs")?;
+        let writer = fleet.writer()?;
         fleet.homes[writer].does(&[
             "admin",
             "mirror",
@@ -82,9 +78,9 @@ impl Fleet {
         Ok(fleet)
     }
 
-    /// Adds a key for the company's programs at a shard's writer, and returns its secret.
-    pub fn add_key(&mut self, shard: usize, name: &str) -> Result<String, String> {
-        let writer = self.writer(shard)?;
+    /// Adds a key for the company's programs at the writer, and returns its secret.
+    pub fn add_key(&mut self, name: &str) -> Result<String, String> {
+        let writer = self.writer()?;
         let made = self.homes[writer].does(&[
             "admin",
             "key",
@@ -110,29 +106,21 @@ impl Fleet {
         begin(&mut self.homes[home])
     }
 
-    /// Waits until a shard has one writer and one standby, and returns the writer. A fenced node is
+    /// Waits until there is one writer and one standby, and returns the writer. A fenced node is
     /// started again.
-    pub fn writer(&mut self, shard: usize) -> Result<usize, String> {
-        within(&format!("a writer and a standby for shard {shard}"), || {
-            let homes = [2 * shard, 2 * shard + 1];
-            homes
-                .iter()
-                .try_for_each(|home| self.restart_if_fenced(*home).map(drop))?;
-            Ok(
-                match homes
-                    .map(|home| self.role(home))
-                    .each_ref()
-                    .map(String::as_str)
-                {
-                    ["writer", "standby"] => Some(homes[0]),
-                    ["standby", "writer"] => Some(homes[1]),
-                    _ => None,
-                },
-            )
+    pub fn writer(&mut self) -> Result<usize, String> {
+        within("a writer and a standby", || {
+            self.restart_if_fenced(0)?;
+            self.restart_if_fenced(1)?;
+            Ok(match (self.role(0).as_str(), self.role(1).as_str()) {
+                ("writer", "standby") => Some(0),
+                ("standby", "writer") => Some(1),
+                _ => None,
+            })
         })
     }
 
-    /// Waits until the other home of the same shard writes, and returns that.
+    /// Waits until the other home writes, and returns that.
     pub fn successor(&self, home: usize) -> Result<usize, String> {
         let other = home ^ 1;
         within(
@@ -151,7 +139,7 @@ impl Fleet {
 
     /// Starts a new home in the place of one that was destroyed.
     pub fn replace(&mut self, home: usize) -> Result<(), String> {
-        self.homes[home].store(&["join", "--shard", &(home / 2).to_string()], &self.files)?;
+        self.homes[home].store(&JOIN, &self.files)?;
         begin(&mut self.homes[home])
     }
 

@@ -2,16 +2,13 @@
 
 use std::{fs, process::Command};
 
-use allod_harness::{
-    BackgroundCommand, Company, Engine, Node, Postgres, World, binary, http::Http, until,
-};
+use allod_harness::{BackgroundCommand, Engine, Node, World, binary, http::Http};
 use serde_json::{Value, json};
 
 use super::{PAGE, shop_with_app};
 use crate::{
     backup::restored,
     counter_codes::relay_of,
-    cross_shard_commands::two_shards,
     domain::{first_screen, home, web},
 };
 
@@ -181,30 +178,4 @@ fn the_page_sets_up_the_checkout_and_offers_the_same_files() {
 
     page.submit(SCREEN, "/shop/checkout/remove", "");
     assert_eq!(shop.expect_refusal("checkout").exit, 4);
-}
-
-#[test]
-fn all_shards_have_one_checkout() {
-    let postgres = Postgres::start();
-    let world = World::new(Engine::Sled);
-    let company = Company::at(&world, &postgres.url());
-    let ([first, second], _customers) = two_shards(&world, &company);
-    let (_relay, _) = relay_of(&world, &first);
-    first.run("admin app https://app.example");
-
-    let folder = world.directory().join("out");
-    let set = first.run(&format!(
-        "checkout set {PAGE} --invoices --to {}",
-        folder.display()
-    ));
-    until("the other shard writes the same files", 60, || {
-        second.try_run("checkout").is_ok_and(|shown| {
-            shown["invoices"] == true && shown["files"][1]["text"] == set["files"][1]["text"]
-        })
-    });
-
-    second.run("checkout remove --yes");
-    until("the first shard has none", 60, || {
-        first.try_run("checkout").is_err() && first.items("code list").is_empty()
-    });
 }

@@ -1,8 +1,8 @@
-//! Staff and programs turn the parcel code of a web order into its label, on any shard.
+//! Staff and programs turn the parcel code of a web order into its label.
 
 use std::{fs, path::Path};
 
-use allod_harness::{BackgroundCommand, Company, Engine, Node, Postgres, World, eventually, until};
+use allod_harness::{BackgroundCommand, Engine, Node, World, eventually, until};
 use serde_json::{Value, json};
 
 use super::{Shop, idempotency::named, refusal, text};
@@ -164,53 +164,5 @@ fn a_program_gets_the_label_of_an_order_and_no_other_call_has_its_address() {
     drop(checkout.relay);
     until("it can't know without its relay", 60, || {
         shop.node.expect_refusal(unknown).exit == 8
-    });
-}
-
-#[test]
-fn a_parcel_code_serves_one_order_whichever_shard_is_asked() {
-    let Some(web) = beside_site() else {
-        return;
-    };
-    let postgres = Postgres::start();
-    let world = World::new(Engine::Sled);
-    let company = Company::at(&world, &postgres.url());
-    let first = company.start_first_shard("shop");
-    let checkout = Checkout::of(&world, &web, &first);
-    let key = first.create_key("labels --scope read:delivery");
-    let code = checkout.order();
-    let mut second = company.new_shard("second").started();
-
-    let post = format!("POST /v1/parcels/{code}");
-    until("the other shard finds it", 60, || {
-        second
-            .gateway
-            .call(&key, &post, json!({ "order": "1042" }))
-            .status
-            == 200
-    });
-    let label = second.run(&format!("parcel {code} --order 1042"));
-    assert_eq!(label["fields"]["street"], STREET);
-    for shard in [&second, &first] {
-        let thief = format!("parcel {code} --order 666");
-        until("it is refused", 60, || {
-            shard.expect_refusal(&thief).exit == 5
-        });
-    }
-    checkout.request_for("666");
-    assert_eq!(
-        second
-            .expect_refusal("parcel 0000-0000-0000 --order 1")
-            .exit,
-        4
-    );
-
-    second.kill();
-    until("it could have a loan with that code too", 60, || {
-        first
-            .gateway
-            .call(&key, &post, json!({ "order": "1042" }))
-            .status
-            == 503
     });
 }

@@ -149,10 +149,13 @@ fn load_database(about: &Value, world: &World) -> Postgres {
     ));
     database.sql(&fs::read_to_string(world.directory().join("database.sql")).unwrap());
 
-    let file = world.directory().join("shop/config.toml");
-    let settings = fs::read_to_string(&file).unwrap();
     let here = world.directory().to_str().unwrap();
-    fs::write(file, settings.replace(MADE_IN, here)).unwrap();
+    for home in ["shop", "second"] {
+        let file = world.directory().join(home).join("config.toml");
+        if let Ok(settings) = fs::read_to_string(&file) {
+            fs::write(file, settings.replace(MADE_IN, here)).unwrap();
+        }
+    }
     database
 }
 

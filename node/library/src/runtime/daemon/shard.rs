@@ -17,6 +17,7 @@ use allod_home::{
 };
 use allod_network::{NetworkCommand, StartError};
 use allod_platform::home::WithPath;
+use allod_protocol::operations::takeover::ShardPlace;
 use allod_store::postgres::{DatabaseError, LeaseTiming, Shard, WatchOutcome};
 use tokio::time::{Instant, sleep};
 use zeroize::Zeroizing;
@@ -45,6 +46,25 @@ pub async fn open_shard(
         database::require_own_shard(&database, settings.shard, &node)?;
         Settings::save_upgraded(&home)?;
         Ok(Shard::new(database, settings.shard, &home, LeaseTiming::default()).with_path(&home)?)
+    })
+    .await
+}
+
+/// Reads what the engine has to know of the store before it opens.
+pub async fn find_place(shard: &Arc<Shard>) -> Result<ShardPlace, Failure> {
+    let number = shard.number();
+    let database = Arc::clone(shard.database());
+    blocking(move || {
+        let published_changes = if database.load_shards()?.len() > 1 {
+            database.require_no_earlier_neighbour(number)?;
+            Some(database.count_published_changes()?)
+        } else {
+            None
+        };
+        Ok(ShardPlace {
+            number,
+            published_changes,
+        })
     })
     .await
 }
@@ -193,6 +213,10 @@ impl Takeover {
             shard = self.shard.number(),
             "this node is the shard's writer"
         );
+
+        // If this fails, the next takeover tries again.
+        let database = Arc::clone(self.shard.database());
+        tokio::spawn(blocking(move || Ok(database.empty_published_changes()?)));
         Ok(())
     }
 

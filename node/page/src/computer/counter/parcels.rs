@@ -10,7 +10,6 @@ use allod_protocol::step::command::Recipient;
 use axum::{http::StatusCode, response::IntoResponse};
 use maud::{Html, ToHtml, html};
 
-use super::serving::client_of_shard;
 use crate::{
     computer::{
         customer::label::{copy_button, loans_digest, render_copyable, render_printable},
@@ -260,13 +259,13 @@ async fn refresh_label(context: PageContext) -> PageResult {
 }
 
 async fn load_digest(context: &PageContext, person: &str) -> Result<String, PageError> {
-    let (_, client) = client_of_shard(context, person).await?;
+    let client = &context.client;
     let to_screen = |error| context.error_screen(&error);
     let peer = client
         .call(ShowPeer::new(person))
         .await
         .map_err(to_screen)?;
-    loans_digest(&client, &peer).await.map_err(to_screen)
+    loans_digest(client, &peer).await.map_err(to_screen)
 }
 
 async fn give_back(context: PageContext, sent: FormData) -> PageResult {

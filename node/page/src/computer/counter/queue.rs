@@ -35,7 +35,7 @@ pub fn render(context: &PageContext, queue: &QueueJson, serving: Option<&Serving
         @if !present.is_empty() {
             (Card::with_count("counter-waiting", present.len()).id("waiting").part(render_present(&present)))
         } @else if serving.is_none() && away.is_empty() {
-            (render_nobody(context))
+            (render_nobody())
         }
         @if !away.is_empty() {
             (Card::with_count("counter-away", away.len()).id("away").part(render_folded(&away)))
@@ -77,11 +77,10 @@ fn render_rows(scans: &[&CustomerDeedJson]) -> Html {
     }))
 }
 
-fn render_nobody(context: &PageContext) -> Html {
-    let text = context.count_title(0, "counter-nobody");
+fn render_nobody() -> Html {
     Card::untitled()
         .id("waiting")
-        .part(empty_state(Icon::Scan, text, Html::default()))
+        .part(empty_state(Icon::Scan, "counter-nobody", Html::default()))
         .to_html()
 }
 

@@ -1,7 +1,6 @@
 //! The card of the customer whom the clerk has opened at the counter.
 
 use allod_api::{CustomerDeed, CustomerDeedJson, DeedJson, PeerJson, QueueJson, ShowPeer, Url};
-use allod_client::Client;
 use allod_messages::customers::{describe_deed, short_number};
 use maud::{Html, ToHtml, html};
 
@@ -12,7 +11,6 @@ use crate::{
         customer_names::{CustomerNames, shared_number_tag},
         customer_path,
         parts::*,
-        shards::rewrite_links_for_shard,
     },
 };
 
@@ -28,8 +26,6 @@ pub struct Serving<'d> {
     scan: Option<&'d CustomerDeedJson>,
     /// What they last changed or took back, unless they have scanned or lent since.
     change: Option<&'d DeedJson>,
-    /// Their shard, if that is another than this node's.
-    shard: Option<u8>,
     label: Label,
     names: CustomerNames,
 }
@@ -45,13 +41,10 @@ impl<'d> Serving<'d> {
             return Ok(None);
         };
 
-        let (shard, client) = client_of_shard(context, id).await?;
         let to_screen = |error| context.error_screen(&error);
-        let peer = client.call(ShowPeer::new(id)).await.map_err(to_screen)?;
+        let peer = context.call(ShowPeer::new(id)).await?;
         // The label is read before the name, so that the customer gets one report of both.
-        let label = Label::load(context, &client, &peer)
-            .await
-            .map_err(to_screen)?;
+        let label = Label::load(context, &peer).await.map_err(to_screen)?;
         let names = CustomerNames::load(context, vec![&peer]).await?;
 
         let last = deeds.iter().find(|deed| deed.who.person == peer.id);
@@ -63,7 +56,6 @@ impl<'d> Serving<'d> {
             scan: queue.scans.iter().find(|scan| scan.who.person == peer.id),
             peer,
             change,
-            shard,
             label,
             names,
         }))
@@ -102,7 +94,7 @@ impl<'d> Serving<'d> {
             .part(html! { div.part aria-live="polite" { (details) } })
             .padded(label.render_actions(context, peer, &here))
             .footer(footer);
-        rewrite_links_for_shard(self.shard, &card.to_html())
+        card.to_html()
     }
 
     fn render_title(&self) -> Html {
@@ -179,17 +171,4 @@ pub fn visit_tag(scan: &DeedJson) -> Html {
     } else {
         tag(Tone::Plain, "counter-returned")
     }
-}
-
-/// Returns a client of the shard that has this id, with its number if that is not this node's.
-pub async fn client_of_shard(
-    context: &PageContext,
-    id: &str,
-) -> Result<(Option<u8>, Client), PageError> {
-    let shard = context.find_other_shard(id).await?;
-    let client = context.client.with_fresh_scope();
-    if let Some(shard) = shard {
-        client.pin_to_shard(shard);
-    }
-    Ok((shard, client))
 }

@@ -122,7 +122,6 @@ fn render_last_round(round: &RoundJson) -> Html {
         }))
         .padded(html! {
             (remark)
-            @if !round.left_out.is_empty() { (paragraph(failure_text("page-shards-not-asked"))) }
             (render_skipped(round))
         });
     if is_running {
@@ -170,12 +169,7 @@ async fn ask_all(mut context: PageContext, sent: FormData) -> PageResult {
                 .await
             {
                 Err(error) => Some(warning_span(context.refusal_text(&error)?)),
-                Ok(_) if sends && context.have_all_shards_answered() => return Ok(redirect(ALL)),
-                Ok(_) if sends => {
-                    return Ok(
-                        context.redirect_with_message(ALL, failure_text("page-shards-not-asked"))
-                    );
-                }
+                Ok(_) if sends => return Ok(redirect(ALL)),
                 Ok(counted) => return confirm(&context, &sent, &counted),
             }
         }
@@ -192,7 +186,7 @@ fn confirm(context: &PageContext, sent: &FormData, counted: &RoundJson) -> PageR
     };
 
     context.sheet("page-serve-all").show(html! {
-        (headline(context.count_title(count, title)))
+        (headline(title))
         (Card::untitled().part(facts(asked)).padded(render_skipped(counted)))
         (context.form(ALL, html! {
             (ask_form::hidden_answers(sent))

@@ -117,9 +117,6 @@ async fn report(mut context: PageContext, sent: FormData) -> PageResult {
             .await
         {
             Err(error) => Some(warning_span(context.refusal_text(&error)?)),
-            Ok(answer) if sends && !context.have_all_shards_answered() => {
-                return show_unfinished(&context, &sent, &answer);
-            }
             Ok(answer) if sends => {
                 return Ok(context.redirect_with_message(HERE, render_outcome(&answer)));
             }
@@ -141,7 +138,7 @@ fn confirm(
     };
 
     context.sheet("page-serve-leak").show(html! {
-        (headline(context.count_title(count, msg!("page-serve-leak-confirm", count))))
+        (headline(msg!("page-serve-leak-confirm", count)))
         (card(facts(report)))
         (Notice::new(Icon::Clock, "watching-authority"))
         (context.form(HERE, html! {
@@ -156,30 +153,6 @@ fn render_hidden_answers(sent: &FormData) -> Html {
         @for value in sent.values("what") { (hidden_field("what", value)) }
         @for name in INPUTS { (hidden_field(name, sent.value(name))) }
     }
-}
-
-/// Keeps the report in a form while a shard has not passed it on. A customer stores a repeated one
-/// once.
-fn show_unfinished(
-    context: &PageContext,
-    sent: &FormData,
-    answer: &ReportedBreachJson,
-) -> PageResult {
-    let missing = context.client.missing().take();
-    let problem = html! { (say("page-shards-leak-again")) " " (context.operator_hint(&missing)) };
-    let send_again = html! { button name="step" value="send" { (say("page-shards-leak-do")) } };
-
-    context.sheet("page-serve-leak").show(html! {
-        (headline("page-shards-leak-title"))
-        div role="alert" { (Notice::warning(problem)) }
-        (Card::untitled()
-            .part(facts(fact("page-serve-message", quoted(sent.value("text")))))
-            .padded(footnote(render_outcome(answer))))
-        (context.form(HERE, html! {
-            (render_hidden_answers(sent))
-            (decision(Html::default(), secondary_button_to(HERE, "page-not-now"), send_again))
-        }))
-    })
 }
 
 /// Says how many have the report, how many get it later, and who can't get it.

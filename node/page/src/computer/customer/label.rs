@@ -72,12 +72,9 @@ pub struct Label {
 }
 
 impl Label {
-    /// Fetches a customer's label with a client of their shard.
-    pub async fn load(
-        context: &PageContext,
-        client: &Client,
-        peer: &PeerJson,
-    ) -> Result<Self, ClientError> {
+    /// Fetches a customer's label.
+    pub async fn load(context: &PageContext, peer: &PeerJson) -> Result<Self, ClientError> {
+        let client = &context.client;
         // The loans are listed after the read, so that each value finds its own.
         let read = client.call(ShowLabel::new(&peer.id)).await;
         let all = load_loans(client, peer).await?.into_iter();

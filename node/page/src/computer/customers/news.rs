@@ -14,7 +14,7 @@ use maud::{Html, html};
 
 use super::link;
 use crate::framework::{
-    NEAR_DEADLINE, NewsContext, NewsItem, PageContext, Rank, address_on_shard, bdi,
+    NEAR_DEADLINE, NewsContext, NewsItem, PageContext, Rank, bdi,
     customer_names::{CustomerNames, shared_number_tag},
     customer_path,
     parts::*,
@@ -73,7 +73,7 @@ fn request_item(request: &DueRequestJson) -> NewsItem {
     // The deadline is the last second of a day in UTC, which is the next day further east.
     let noon = due.before(Duration::from_secs(12 * 3_600));
     let line = msg!("customers-request-due", day = locale().date(noon));
-    let path = address_on_shard(request.shard, &format!("/requests/{}", request.request));
+    let path = format!("/requests/{}", request.request);
 
     let is_late = due <= now;
     let rank = if is_late { Rank::Overdue } else { Rank::Due };

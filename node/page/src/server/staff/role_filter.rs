@@ -8,7 +8,6 @@ use allod_protocol::back_office::staff::Role;
 use axum::http::Method;
 
 use super::roles;
-use crate::framework::shards::SHARD_PREFIX;
 
 /// The containers that are removed once they are empty, each by its name and its opening tag without
 /// the `>`.
@@ -120,17 +119,11 @@ fn remove_empty_containers(html: &str) -> String {
 /// Finds the route that serves a path. As in the router, a literal segment wins over a variable
 /// one.
 fn find_route<'r>(routes: &'r [String], path: &str) -> Option<&'r str> {
-    let path = without_shard_prefix(path).unwrap_or(path);
     routes
         .iter()
         .filter(|route| route_matches(route, path))
         .min_by_key(|route| route.matches('{').count())
         .map(String::as_str)
-}
-
-fn without_shard_prefix(path: &str) -> Option<&str> {
-    let rest = path.strip_prefix(SHARD_PREFIX)?;
-    Some(&rest[rest.find('/')?..])
 }
 
 /// Whether a path fits a declared route, in which a segment such as `{id}` stands for any.

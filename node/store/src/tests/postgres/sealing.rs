@@ -1,12 +1,14 @@
 //! Tests of the secret, of the schema's version, and of columns that were moved by somebody without
 //! the secret.
 
-use std::collections::BTreeMap;
-
 use allod_core::lease::ShardEnd;
 
 use super::{PATIENT, Site, secret, server::Server, target};
 use crate::postgres::{Database, DatabaseError, Secret, ShardNotice};
+
+/// Adds what the shards of an earlier version have published to each other.
+const PUBLISH: &str = "INSERT INTO allod_store.company VALUES ('a', 1, 'x'), ('b', 2, 'y')";
+const COUNT_FILLED: &str = "SELECT count(*) FROM allod_store.company WHERE value <> ''";
 
 #[test]
 fn a_wrong_secret_or_version_is_refused_and_changes_nothing() {
@@ -43,16 +45,7 @@ fn a_wrong_secret_or_version_is_refused_and_changes_nothing() {
 fn a_new_secret_opens_all_that_the_old_one_did_and_is_refused_while_a_shard_is_served() {
     let site = Site::new();
     site.add_shard(1);
-    assert!(
-        site.database
-            .put_company_row("code/1", 0, b"first")
-            .unwrap()
-    );
-    assert!(
-        site.database
-            .put_company_row("code/1", 1, b"second")
-            .unwrap()
-    );
+    site.sql.run(PUBLISH);
     let new = || Secret::from_file_content(&[8; 32]).unwrap();
     let open = |secret| Database::open(target(site.port, &site.name), secret);
 
@@ -70,12 +63,7 @@ fn a_new_secret_opens_all_that_the_old_one_did_and_is_refused_while_a_shard_is_s
     let database = open(new()).unwrap();
     assert_eq!(**database.load_vault(1).unwrap(), *super::VAULT);
     assert_eq!(**database.load_settings(0).unwrap(), *b"the settings");
-    let rows = database.load_company_rows(&BTreeMap::new()).unwrap();
-    assert_eq!(
-        (rows.len(), rows[0].version, &rows[0].value[..]),
-        (1, 2, &b"second"[..])
-    );
-    assert!(database.put_company_row("code/1", 2, b"third").unwrap());
+    assert_eq!(site.sql.run(COUNT_FILLED), site.sql.run("SELECT 0"));
 }
 
 #[test]
@@ -120,31 +108,12 @@ fn a_sealed_column_opens_in_no_other_row_or_column() {
 }
 
 #[test]
-fn a_shared_row_has_one_next_version_and_an_old_value_does_not_pass_for_it() {
+fn the_changes_that_shards_published_are_still_counted_once_they_are_emptied() {
     let site = Site::new();
-    let put = |former, value: &[u8]| {
-        site.database
-            .put_company_row("keys", former, value)
-            .unwrap()
-    };
-    assert_eq!([put(0, b"one"), put(0, b"other")], [true, false]);
+    assert_eq!(site.database.count_published_changes(), Ok(0));
+    site.sql.run(PUBLISH);
 
-    site.sql
-        .run("CREATE TABLE former AS TABLE allod_store.company");
-    assert_eq!([put(1, b"two"), put(1, b"other")], [true, false]);
-
-    let newer = |version| {
-        site.database
-            .load_company_rows(&BTreeMap::from([("keys".to_owned(), version)]))
-    };
-    let row = newer(1).unwrap().remove(0);
-    assert_eq!(
-        (row.name.as_str(), row.version, &row.value[..]),
-        ("keys", 2, &b"two"[..])
-    );
-    assert!(newer(2).unwrap().is_empty());
-
-    site.sql
-        .run("UPDATE allod_store.company SET value = (SELECT value FROM former)");
-    assert_eq!(newer(1).err(), Some(DatabaseError::Damaged("company")));
+    site.database.empty_published_changes().unwrap();
+    assert_eq!(site.sql.run(COUNT_FILLED), site.sql.run("SELECT 0"));
+    assert_eq!(site.database.count_published_changes(), Ok(3));
 }

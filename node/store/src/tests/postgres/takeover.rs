@@ -17,6 +17,26 @@ use crate::{
 };
 
 #[test]
+fn a_shard_does_not_start_beside_one_that_an_earlier_version_still_serves() {
+    let site = Site::new();
+    let earlier = site.node(LeaseTiming::default());
+    takes_over(&earlier);
+    earlier.update_notice(|notice| notice.company_version = 1);
+    until("its notice", || {
+        site.database.load_shards().unwrap()[0]
+            .notice
+            .company_version
+            == 1
+    });
+
+    let check = |own| site.database.require_no_earlier_neighbour(own);
+    assert_eq!(check(1), Err(crate::postgres::DatabaseError::Older));
+    assert_eq!(check(0), Ok(()));
+    earlier.release();
+    assert_eq!(check(1), Ok(()));
+}
+
+#[test]
 fn a_race_of_standbys_has_one_winner() {
     let site = Site::new();
     for round in 0..8 {
@@ -88,10 +108,10 @@ fn the_heartbeat_keeps_the_lease_and_tells_a_writer_of_its_end() {
     let writer = site.node_through(proxy.port, quick);
     let standby = site.node(PATIENT);
     takes_over(&writer);
-    writer.update_notice(|notice| notice.customers = 7);
+    writer.update_notice(|notice| notice.nonce = [7; 16]);
     until("a heartbeat with the notice", || {
         matches!(standby.try_take_over().unwrap(), WatchOutcome::Written)
-            && standby.members()[0].row.notice.customers == 7
+            && standby.members()[0].row.notice.nonce == [7; 16]
     });
     proxy.set_down(true);
     until("the end of the lease", || {

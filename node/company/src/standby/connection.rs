@@ -19,7 +19,7 @@ use rustls::{
 use tokio::{net::TcpStream, time::timeout};
 use tokio_rustls::TlsConnector;
 
-use super::ShardUnavailable;
+use super::WriterUnavailable;
 
 /// The time for connecting, with the TLS handshake. It allows for one lost packet.
 const CONNECT_DEADLINE: Duration = Duration::from_secs(3);
@@ -38,13 +38,13 @@ pub(super) struct Endpoint {
 pub(super) async fn open(
     endpoint: &Endpoint,
     gone: impl Future<Output = ()> + Send + 'static,
-) -> Result<RequestSender, ShardUnavailable> {
+) -> Result<RequestSender, WriterUnavailable> {
     let stream = timeout(CONNECT_DEADLINE, connect_stream(endpoint))
         .await
-        .map_err(|_| ShardUnavailable::NoAnswer)??;
+        .map_err(|_| WriterUnavailable::NoAnswer)??;
     let (sender, connection) = http1::handshake(TokioIo::new(stream))
         .await
-        .map_err(|_| ShardUnavailable::NoAnswer)?;
+        .map_err(|_| WriterUnavailable::NoAnswer)?;
     tokio::spawn(async move {
         tokio::select! {
             _ = connection => {}
@@ -55,26 +55,26 @@ pub(super) async fn open(
 }
 
 /// Connects with TLS. Only an endpoint on this machine may do without a certificate.
-async fn connect_stream(endpoint: &Endpoint) -> Result<Box<dyn Stream>, ShardUnavailable> {
+async fn connect_stream(endpoint: &Endpoint) -> Result<Box<dyn Stream>, WriterUnavailable> {
     let (_, address) = endpoint
         .url
         .split_once("://")
-        .ok_or(ShardUnavailable::NoAnswer)?;
+        .ok_or(WriterUnavailable::NoAnswer)?;
     let stream = TcpStream::connect(address)
         .await
-        .map_err(|_| ShardUnavailable::NoAnswer)?;
+        .map_err(|_| WriterUnavailable::NoAnswer)?;
 
     // Without it a call is only slower.
     let _ = stream.set_nodelay(true);
     let host = stream
         .peer_addr()
-        .map_err(|_| ShardUnavailable::NoAnswer)?
+        .map_err(|_| WriterUnavailable::NoAnswer)?
         .ip();
     let Some(hash) = endpoint.certificate else {
         return if host.to_canonical().is_loopback() {
             Ok(Box::new(stream))
         } else {
-            Err(ShardUnavailable::Certificate)
+            Err(WriterUnavailable::Certificate)
         };
     };
 
@@ -82,14 +82,14 @@ async fn connect_stream(endpoint: &Endpoint) -> Result<Box<dyn Stream>, ShardUna
     match connector.connect(ServerName::from(host), stream).await {
         Ok(stream) => Ok(Box::new(stream)),
         Err(error) => match error.get_ref().and_then(|cause| cause.downcast_ref()) {
-            Some(Error::InvalidCertificate(_)) => Err(ShardUnavailable::Certificate),
-            _ => Err(ShardUnavailable::NoAnswer),
+            Some(Error::InvalidCertificate(_)) => Err(WriterUnavailable::Certificate),
+            _ => Err(WriterUnavailable::NoAnswer),
         },
     }
 }
 
 /// The settings of a TLS client that trusts only the certificate with this SHA-256.
-fn pinned_config(hash: [u8; 32]) -> Result<ClientConfig, ShardUnavailable> {
+fn pinned_config(hash: [u8; 32]) -> Result<ClientConfig, WriterUnavailable> {
     let provider = Arc::new(aws_lc_rs::default_provider());
     let verifier = Arc::new(PinnedVerifier {
         hash,
@@ -98,7 +98,7 @@ fn pinned_config(hash: [u8; 32]) -> Result<ClientConfig, ShardUnavailable> {
 
     Ok(ClientConfig::builder_with_provider(provider)
         .with_safe_default_protocol_versions()
-        .map_err(|_| ShardUnavailable::NoAnswer)?
+        .map_err(|_| WriterUnavailable::NoAnswer)?
         .dangerous()
         .with_custom_certificate_verifier(verifier)
         .with_no_client_auth())
