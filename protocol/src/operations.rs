@@ -18,6 +18,7 @@ pub mod relocation;
 pub mod restore;
 pub mod review;
 pub mod revision;
+pub mod roster;
 pub mod scan;
 pub mod takeover;
 pub mod upgraded;

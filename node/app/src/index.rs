@@ -1,6 +1,9 @@
 //! The node's own records in memory, and the routes under `/v1/kinds`, which list them by kind.
 
+pub mod contacts;
 pub mod customer_numbers;
+
+use std::sync::atomic::{AtomicBool, Ordering};
 
 use allod_api::{Items, KindJson, ListKinds, ListOfKind, SortedRecordJson};
 use allod_search::Index;
@@ -13,6 +16,10 @@ pub(crate) const FOUND_MAX: usize = 1_000;
 /// The node's search index. It is `None` until it is first used, and after it was wiped or its
 /// update failed.
 type SharedIndex = tokio::sync::Mutex<Option<Index>>;
+
+/// Whether the index was used since [`wipe_if_unused`] last ran.
+#[derive(Default)]
+struct WasUsed(AtomicBool);
 
 pub(crate) fn routes() -> Routes {
     routes!("records", [kinds, of_kind])
@@ -44,6 +51,7 @@ async fn refresh_and_run<T: Send + 'static>(
     let host = &api.host;
     let shared = api.state::<SharedIndex>();
     let mut slot = shared.lock().await;
+    api.state::<WasUsed>().0.store(true, Ordering::Relaxed);
     let changes = &host.event_buffer.changes;
     let mut index = Index::refresh(slot.take(), &*host.system, changes, &host.name).await?;
 
@@ -68,6 +76,14 @@ pub fn peek<T>(api: &Api, read: impl FnOnce(&Index) -> T) -> Option<T> {
 /// it again.
 pub async fn wipe(api: &Api) {
     *api.state::<SharedIndex>().lock().await = None;
+}
+
+/// Drops the index if it is larger than this, and was not used since the last call.
+pub async fn wipe_if_unused(api: &Api, size_max_bytes: u64) {
+    let was_used = api.state::<WasUsed>().0.swap(false, Ordering::Relaxed);
+    if !was_used && peek(api, Index::size_bytes) > Some(size_max_bytes) {
+        wipe(api).await;
+    }
 }
 
 /// Handles `GET /v1/kinds`.

@@ -6,7 +6,7 @@
 //! [`gateway::server::serve`] answers the company's own programs at a
 //! [`gateway::listener::Listener`], and [`staff::port`] serves the page to its employees.
 //!
-//! [`customers::roster::Roster`] follows the feed in memory, and [`mirror`] copies what customers
+//! [`customers::indexing`] follows the feed for the lists of customers, and [`mirror`] copies what they
 //! lend into the company's PostgreSQL database. [`selling::background`] sells on its markets.
 //!
 //! If the store is in PostgreSQL, a standby passes calls on with its [`standby::WriterClient`].

@@ -61,8 +61,17 @@ struct ChangeLog {
     /// The revision of the last change to an ask or a relationship. Relationships count because
     /// asks show the peer's name.
     asks_revision: u64,
-    /// The records that changed since the search index was last refreshed, or `None` if unknown.
-    records: Option<BTreeSet<RecordChange>>,
+    /// For each [`RecordReader`], the records that changed since it last asked, or `None` if unknown.
+    records: [Option<BTreeSet<RecordChange>>; 2],
+}
+
+/// An index that follows the changes of records.
+#[derive(Clone, Copy, Debug)]
+pub enum RecordReader {
+    /// The index of all records.
+    Search,
+    /// A company's index of its contacts.
+    Contacts,
 }
 
 /// A bounded history of which relationships changed.
@@ -210,24 +219,25 @@ impl Changes {
 
     /// Adds the records that a commit changed. Call this before any reply or event about the commit
     /// is sent.
-    pub fn add_record_changes(&self, changed: Vec<RecordChange>) {
-        let records = &mut locked(&self.log).records;
-        if let Some(known) = records {
-            known.extend(changed);
+    pub fn add_record_changes(&self, changed: &[RecordChange]) {
+        for records in &mut locked(&self.log).records {
+            if let Some(known) = records {
+                known.extend(changed.iter().cloned());
+            }
+            records.take_if(|known| known.len() > RECORDS_MAX);
         }
-        records.take_if(|known| known.len() > RECORDS_MAX);
     }
 
     /// Forgets which records changed, since their paths are in the clear and a locked node must not
     /// hold them. Any record then counts as changed.
     pub fn clear_record_changes(&self) {
-        locked(&self.log).records = None;
+        locked(&self.log).records = Default::default();
     }
 
-    /// Takes the changes of records since the last call. `None` means that any record may have
+    /// Takes the changes of records since this reader's last call. `None` means that any record may have
     /// changed.
-    pub fn take_record_changes(&self) -> Option<BTreeSet<RecordChange>> {
-        locked(&self.log).records.replace(BTreeSet::new())
+    pub fn take_record_changes(&self, reader: RecordReader) -> Option<BTreeSet<RecordChange>> {
+        locked(&self.log).records[reader as usize].replace(BTreeSet::new())
     }
 
     /// A number that changes whenever the list of open asks may have changed.
@@ -305,15 +315,24 @@ mod tests {
         let changes = Changes::default();
         let note = |count| {
             let change = |number| RecordChange::Record(format!("note/{number}").parse().unwrap());
-            changes.add_record_changes((0..count).map(change).collect());
+            changes.add_record_changes(&Vec::from_iter((0..count).map(change)));
         };
-        assert_eq!(changes.take_record_changes(), None);
+        assert_eq!(changes.take_record_changes(RecordReader::Search), None);
 
         note(RECORDS_MAX);
-        assert_eq!(changes.take_record_changes().unwrap().len(), RECORDS_MAX);
+        assert_eq!(
+            changes
+                .take_record_changes(RecordReader::Search)
+                .unwrap()
+                .len(),
+            RECORDS_MAX
+        );
         note(RECORDS_MAX + 1);
         note(1);
-        assert_eq!(changes.take_record_changes(), None);
-        assert_eq!(changes.take_record_changes(), Some(BTreeSet::new()));
+        assert_eq!(changes.take_record_changes(RecordReader::Search), None);
+        assert_eq!(
+            changes.take_record_changes(RecordReader::Search),
+            Some(BTreeSet::new())
+        );
     }
 }

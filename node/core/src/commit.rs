@@ -96,7 +96,7 @@ impl Uncommitted {
                 changes.record_commit(&writes);
             }
         }
-        changes.add_record_changes(self.changed);
+        changes.add_record_changes(&self.changed);
         Ok(self.effects)
     }
 }

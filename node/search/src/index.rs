@@ -9,9 +9,10 @@
 //! The values of gifts that are not accepted can be found and listed. [`Index::for_each_row`], from
 //! which the books, the register of companies and queries get their records, leaves them out.
 
+pub mod blocks;
 mod books;
 mod budget;
-mod customers;
+pub mod contacts;
 mod encoding;
 pub mod links;
 mod numbers;

@@ -8,6 +8,7 @@
 //! - [`Index::list_records`] lists the records of a kind, and [`links`] finds a company's records
 //!   that are linked to no customer.
 //! - [`terms`] is the rule by which a company finds a customer, also by lent values.
+//! - [`contacts`] is a company's smaller index of its contacts, which is kept in [`blocks`].
 //! - [`Index::lazy_books`] caches the books of `allod-finance`, as [`LazyBooks`].
 //! - `Index::prepare_query` prepares read-only SQL. WebAssembly does not get it.
 
@@ -15,4 +16,4 @@ mod index;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::index::query::Query;
-pub use self::index::{Index, LazyBooks, NumberSearch, SearchHit, links, terms};
+pub use self::index::{Index, LazyBooks, NumberSearch, SearchHit, blocks, contacts, links, terms};

@@ -141,6 +141,14 @@ pub fn end_position(tx: &Tx<'_>) -> StoreResult<u64> {
     Ok(FeedHead::find(tx)?.unwrap_or_default().last.position)
 }
 
+/// The cursor after which only later changes follow.
+///
+/// # Errors
+/// [`Refusal::OnlyCompanies`] in a person's home.
+pub fn end_cursor(tx: &Tx<'_>) -> StepResult<Cursor> {
+    Ok(FeedHead::load_for_company(tx)?.last)
+}
+
 /// Moves a customer to the end of the feed. In a person's home it does nothing.
 pub(crate) fn mark_changed(tx: &mut Tx<'_>, person: RelationshipId) -> StoreResult<()> {
     if subject::is_company(tx)? {
@@ -346,7 +354,7 @@ impl Task for ListPeople {
 
 /// Loads the ids of the feed's customers that sort after `after`, in the order of their ids. It
 /// returns at least `count` if there are that many.
-fn listed_ids(
+pub fn listed_ids(
     tx: &Tx<'_>,
     after: Option<RelationshipId>,
     count: usize,

@@ -1,11 +1,11 @@
 //! Counts relationships and open grants, so that `status` does not read them all each time.
 //!
-//! They are read once in a run, when the counts are first needed. In a large company that takes
+//! They are read when the counts are first needed, and again after two weeks. In a large company that takes
 //! many steps, and `status` waits for the last. Afterwards the counts are updated from each step's
 //! writes, so the code that writes these rows need not maintain them, and no stored count can be
 //! wrong.
 
-use std::collections::BTreeMap;
+use std::{collections::BTreeMap, ops::Range, time::Duration};
 
 use super::EngineState;
 use crate::{
@@ -30,15 +30,20 @@ const PAGES_FIRST: usize = 20;
 const PAGES_LATER: usize = 4;
 /// Waiting changes are counted up to this number.
 const DUE_COUNTED_MAX: usize = 10_000;
+/// A count holds this long after it began, and a day before. It keeps only the ends of grants within
+/// that span, since a company has a different end for each customer.
+const HOLDS_FOR: Duration = Duration::from_hours(14 * 24);
+const HOLDS_BEFORE: Duration = Duration::from_hours(24);
 
 /// The numbers of relationships and open grants, as of the last step. They are first counted for a
-/// `status` command or when a company starts a job, and are then kept in memory for the rest of the
-/// run.
+/// `status` command or when a company starts a job, and are then kept in memory for [`HOLDS_FOR`].
 #[derive(Default)]
 pub(super) struct Census {
     /// Rows after this key are not counted yet. Grants sort before relationships. `None` once all
     /// are counted.
     cursor: Option<Key>,
+    /// The times at which it holds.
+    span: Range<Timestamp>,
     /// The `status` commands that wait for the end of the count.
     waiting: Vec<Ticket>,
     /// The relationships that are confirmed and not closed.
@@ -73,6 +78,7 @@ impl Census {
     fn begin(tx: &Tx<'_>) -> StoreResult<Self> {
         let mut census = Self {
             cursor: Some(Key::table(Table::Grants)),
+            span: tx.wall().before(HOLDS_BEFORE)..tx.wall().after(HOLDS_FOR),
             ..Self::default()
         };
         census.count_pages(tx, PAGES_FIRST)?;
@@ -186,7 +192,8 @@ impl Census {
             &mut self.held
         };
         grants.total += delta;
-        if let Some(end) = grant.not_after {
+        if let Some(end) = grant.not_after.filter(|end| *end < self.span.end) {
+            let end = end.max(self.span.start);
             let ending = grants.ends.entry(end).or_default();
             *ending += delta;
             if *ending == 0 {
@@ -215,6 +222,8 @@ impl EngineState {
     /// Answers the `status` command, at once or when the first count of relationships and grants is
     /// complete. It must be called before the step writes anything.
     pub(super) fn run_status(&mut self, tx: &mut Tx<'_>, ticket: Ticket) -> StoreResult<()> {
+        self.census
+            .take_if(|census| census.is_complete() && !census.span.contains(&tx.wall()));
         let census = match &mut self.census {
             Some(census) => census,
             none => none.insert(Census::begin(tx)?),

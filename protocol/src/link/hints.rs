@@ -3,37 +3,41 @@
 //!
 //! The tags of the last, this and the next hour are cached for every relationship, and nothing else
 //! is cached for one that is not connected. They are computed a page at a time, so that a node with
-//! a hundred thousand relationships starts at once.
+//! a million relationships starts at once.
 
-use std::{
-    collections::{BTreeMap, HashMap},
-    time::Duration,
-};
+mod tag_set;
+
+use std::{collections::BTreeMap, time::Duration};
 
 use allod_crypto::SecretKey;
 
+use self::tag_set::TagSet;
 use crate::{
     model::{id::RelationshipId, limits::HINT_EVERY, time::Timestamp},
     peer::relationship::{HintKeyRow, Relationship, Side},
-    step::{command::PeerState, store::StoreResult, table::Key, tx::Tx},
+    step::{
+        command::PeerState,
+        store::StoreResult,
+        table::{Key, Table},
+        tx::Tx,
+    },
     wire::hint,
 };
 
 /// Relationships whose tags are computed in one step.
 const PAGE_SIZE: usize = 250;
+/// The most keys that are tried for one cached tag. Among a million, few ids share their beginning.
+const KEYS_TRIED_MAX: usize = 8;
 /// Relationships whose latest hint is remembered at once.
 const REMEMBERED_PEERS_MAX: usize = 4_096;
 
 /// The tags by which we recognise our peers' hints, and the rate limits of hints. A hint is a
-/// gossip message that asks us to dial its sender. All of this lives only in memory, and the tags
-/// are rebuilt every hour.
+/// gossip message that asks us to dial its sender. All of this lives only in memory.
 #[derive(Debug, Default)]
 pub struct Hints {
-    /// Indexes into `peers`, to save space: with 100,000 relationships these tags are most of an
-    /// idle node's memory.
-    tags: HashMap<[u8; 16], u32>,
-    peers: Vec<RelationshipId>,
-    /// The hour for which the tags are computed, counted from 1970.
+    /// The tags of each of three hours, which are counted from 1970.
+    tags: BTreeMap<u64, TagSet>,
+    /// The middle one of these hours.
     hour: Option<u64>,
     /// The last relationship whose tags are computed. It is `Some(None)` before the first page, and
     /// `None` after the last.
@@ -47,30 +51,41 @@ pub struct Hints {
 }
 
 impl Hints {
-    /// Computes the next page of tags, and starts over in a new hour.
+    /// Computes the next page of tags. In a new hour it starts over for the hours that it lacks.
     pub fn refresh(&mut self, tx: &Tx<'_>) -> StoreResult<()> {
-        let hour = hint::hour(tx.wall());
-        if self.hour != Some(hour) {
-            self.hour = Some(hour);
-            self.tags.clear();
-            self.peers.clear();
-            self.cursor = Some(None);
-        }
+        self.follow_clock(tx);
         let Some(cursor) = self.cursor else {
             return Ok(());
         };
 
         let page = Relationship::scan_hint_keys(tx, cursor, PAGE_SIZE)?;
         for (id, row) in &page {
-            self.add_tags(*id, &row.key.key(), row.side, hour);
+            let unfilled = self.tags.iter_mut().filter(|(_, tags)| !tags.is_filled());
+            add_tags(unfilled, *id, &row.key.key(), row.side);
         }
 
-        self.cursor = if page.len() < PAGE_SIZE {
-            None
+        if page.len() < PAGE_SIZE {
+            self.cursor = None;
+            self.tags.values_mut().for_each(TagSet::mark_filled);
         } else {
-            page.last().map(|(last, _)| Some(*last))
-        };
+            self.cursor = page.last().map(|(last, _)| Some(*last));
+        }
         Ok(())
+    }
+
+    /// Keeps a set of tags for this hour and for the two beside it, and no other.
+    fn follow_clock(&mut self, tx: &Tx<'_>) {
+        let hour = hint::hour(tx.wall());
+        if self.hour.replace(hour) == Some(hour) {
+            return;
+        }
+
+        let hours = hour.saturating_sub(1)..=hour + 1;
+        self.tags.retain(|known, _| hours.contains(known));
+        for hour in hours {
+            self.tags.entry(hour).or_default();
+        }
+        self.cursor = Some(None);
     }
 
     /// Whether [`Self::refresh`] has not run yet, or has pages left.
@@ -81,31 +96,9 @@ impl Hints {
     /// Adds the tags of a relationship that is new, or has new keys.
     pub fn add_relationship(&mut self, relationship: &Relationship, tx: &Tx<'_>) {
         if relationship.state != PeerState::Closed {
-            self.add_tags(
-                relationship.id,
-                &relationship.hint_key(),
-                relationship.side,
-                hint::hour(tx.wall()),
-            );
-        }
-    }
-
-    /// Caches the tags of a peer's hints in `hour` and in the hours before and after it. `side` is
-    /// our own side of the pairing.
-    fn add_tags(&mut self, id: RelationshipId, key: &SecretKey, side: Side, hour: u64) {
-        let sender = side.role().other();
-        let current_tag = hint::tag(key, hour, sender);
-        // A peer can trigger this for the same tags any number of times.
-        if self.tags.contains_key(&current_tag) {
-            return;
-        }
-
-        let index =
-            u32::try_from(self.peers.len()).expect("no disk holds four billion relationships");
-        self.peers.push(id);
-        self.tags.insert(current_tag, index);
-        for other_hour in [hour.saturating_sub(1), hour + 1] {
-            self.tags.insert(hint::tag(key, other_hour, sender), index);
+            self.follow_clock(tx);
+            let key = relationship.hint_key();
+            add_tags(&mut self.tags, relationship.id, &key, relationship.side);
         }
     }
 
@@ -114,27 +107,25 @@ impl Hints {
         let Some(hint) = hint::decode(bytes, tx.wall()) else {
             return Ok(None);
         };
-        let Some(id) = self.find_sender(hint.tag) else {
-            return Ok(None);
-        };
 
-        for key in [Key::hint_key(id), Key::former_hint_key(id)] {
-            let Some(row) = tx.get::<HintKeyRow>(&key)? else {
-                continue;
-            };
-            if hint.is_proved_by(&row.key.key()) {
-                let is_new = self.record_if_new(id, hint.expires, tx.wall());
-                let is_accepted =
-                    is_new && pass_rate_limit(&mut self.last_followed, id, tx.now.running);
-                return Ok(is_accepted.then_some(id));
+        for beginning in self.find_senders(hint.tag) {
+            let prefix = Key::table(Table::HintKeys).join(&beginning);
+            for (key, row) in tx.scan::<HintKeyRow>(&prefix, None, KEYS_TRIED_MAX)? {
+                if hint.is_proved_by(&row.key.key()) {
+                    let id = key.relationship_id();
+                    let is_new = self.record_if_new(id, hint.expires, tx.wall());
+                    let is_accepted =
+                        is_new && pass_rate_limit(&mut self.last_followed, id, tx.now.running);
+                    return Ok(is_accepted.then_some(id));
+                }
             }
         }
         Ok(None)
     }
 
-    fn find_sender(&self, tag: [u8; 16]) -> Option<RelationshipId> {
-        let index = usize::try_from(*self.tags.get(&tag)?).ok()?;
-        Some(self.peers[index])
+    /// The beginnings of the ids of those who may have this tag.
+    fn find_senders(&self, tag: [u8; 16]) -> Vec<tag_set::IdBeginning> {
+        self.tags.values().flat_map(|tags| tags.find(tag)).collect()
     }
 
     /// Detects replayed hints by their expiry. Returns `true`, and remembers `expires`, if the hint
@@ -183,6 +174,18 @@ impl Hints {
     }
 }
 
+/// Caches the tag of a peer's hints for each of these hours. `side` is our own side of the pairing.
+fn add_tags<'a>(
+    hours: impl IntoIterator<Item = (&'a u64, &'a mut TagSet)>,
+    id: RelationshipId,
+    key: &SecretKey,
+    side: Side,
+) {
+    for (hour, tags) in hours {
+        tags.insert(hint::tag(key, *hour, side.role().other()), id);
+    }
+}
+
 /// Returns whether a hint to or from this peer is allowed now, and records its time if so. It is
 /// not allowed within [`HINT_EVERY`] of the last one, nor while the table is full of other peers'
 /// recent hints.
@@ -221,6 +224,21 @@ mod tests {
         }
     }
 
+    fn tag_counts(hints: &Hints) -> Vec<usize> {
+        hints.tags.values().map(TagSet::len).collect()
+    }
+
+    #[test]
+    fn a_new_hour_keeps_the_tags_that_are_still_good() {
+        let (mut ours, _, mut hints) = two();
+        ours.sees(|tx| refresh_all(&mut hints, tx));
+        ours.late += Duration::from_hours(1);
+        ours.sees(|tx| hints.follow_clock(tx));
+        assert_eq!(tag_counts(&hints), [2, 2, 0]);
+        ours.sees(|tx| refresh_all(&mut hints, tx));
+        assert_eq!(tag_counts(&hints), [2; 3]);
+    }
+
     fn two() -> (Ours, Vec<Peer>, Hints) {
         let (ours, peers) = Ours::with(Side::Inviter, &["one", "other"], PeerState::Paired);
         (ours, peers, Hints::default())
@@ -236,7 +254,7 @@ mod tests {
                 }
             }
         });
-        assert_eq!((hints.peers.len(), hints.tags.len()), (2, 6));
+        assert_eq!(tag_counts(&hints), [2; 3]);
     }
 
     #[test]
@@ -245,7 +263,7 @@ mod tests {
         for _ in 0..20 {
             ours.late += DAY;
             ours.sees(|tx| refresh_all(&mut hints, tx));
-            assert_eq!((hints.peers.len(), hints.tags.len()), (2, 6));
+            assert_eq!(tag_counts(&hints), [2; 3]);
         }
     }
 
@@ -261,11 +279,10 @@ mod tests {
                     hint::hour(tx.wall()) - 2 + hours,
                     Side::Scanner.role(),
                 );
-                assert_eq!(
-                    hints.find_sender(tag),
-                    is_known.then_some(peers[1].ours),
-                    "{hours}"
-                );
+                let senders = hints.find_senders(tag);
+                let is_hers = |beginning: &[u8; 3]| peers[1].ours.as_bytes().starts_with(beginning);
+                assert_eq!(senders.len(), usize::from(is_known), "{hours}");
+                assert!(senders.iter().all(is_hers));
             }
         });
     }
@@ -326,10 +343,7 @@ mod tests {
         let (mut ours, peers) = Ours::with(Side::Inviter, &names, PeerState::Paired);
         let mut hints = Hints::default();
         ours.sees(|tx| refresh_all(&mut hints, tx));
-        assert_eq!(
-            (hints.peers.len(), hints.tags.len()),
-            (peers.len(), 3 * peers.len())
-        );
+        assert_eq!(tag_counts(&hints), [peers.len(); 3]);
     }
 
     #[test]

@@ -9,6 +9,7 @@ use std::borrow::Cow;
 
 use allod_crypto::{CryptoRng, Vault, Zeroizing};
 
+use super::roster::Totals;
 use crate::{
     model::codec::Coded,
     operations::{relocation::Departure, restore::former_keys::FormerKeys},
@@ -54,7 +55,8 @@ pub fn export_row<'row>(
         Table::HintKeys | Table::Invitations | Table::Postings => false,
         Table::OwnCheckIns | Table::CardSecrets | Table::Openings => false,
         Table::Cells | Table::FieldKeys | Table::BacklogPayloads => false,
-        Table::Meta => key != Departure::key().as_bytes(),
+        Table::Roster => false,
+        Table::Meta => key != Departure::key().as_bytes() && key != Totals::key().as_bytes(),
         Table::Entries => key.last() != Some(&(EntryPart::Payload as u8)),
         Table::PairingMailboxes => invitation_mailboxes::COUNTERS
             .iter()

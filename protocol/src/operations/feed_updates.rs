@@ -19,7 +19,7 @@ use crate::{
         arrival::Arrival,
         case::{Case, CaseTable},
         chosen_labels::ChosenLabels,
-        log,
+        log::{self, PeerLog},
         pairing::card_source::CardSource,
         relationship::{Freeze, Relationship},
         subject,
@@ -110,6 +110,10 @@ pub(crate) fn apply_writes(tx: &mut Tx<'_>) -> StoreResult<()> {
                     changed.insert(person);
                 }
             }
+            Some(Table::TheirLogs) if ends_pause(tx, &key)? => {
+                changed.insert(person);
+                may_be_renewed.insert(person);
+            }
             Some(Table::TheirLogs | Table::FeedPositions) if tx.is_changed(&key)? => {
                 may_be_renewed.insert(person);
             }
@@ -144,6 +148,13 @@ pub(crate) fn apply_writes(tx: &mut Tx<'_>) -> StoreResult<()> {
     Ok(())
 }
 
+/// Whether the step gave a peer's log a head that may be relied on, after one that expired at once.
+/// Her loans can then be read again.
+fn ends_pause(tx: &Tx<'_>, key: &Key) -> StoreResult<bool> {
+    let is_paused = |log: Option<PeerLog>| log?.head.map(|head| head.until <= head.at);
+    Ok(is_paused(tx.get_committed(key)?) == Some(true) && is_paused(tx.get(key)?) == Some(false))
+}
+
 /// Whether this is the key of an open rights request or proposal.
 fn is_open_request(key: &Key) -> bool {
     let is_under = |prefix: Key| key.as_bytes().starts_with(prefix.as_bytes());
@@ -159,6 +170,7 @@ struct ShownState {
     doubts: Vec<DoubtView>,
     is_doubted_by_peer: bool,
     petname: String,
+    number: Option<u16>,
 }
 
 impl ShownState {
@@ -170,6 +182,7 @@ impl ShownState {
             frozen: row.frozen,
             doubts: row.doubts.views(None, now),
             is_doubted_by_peer: row.is_doubted_by_peer(),
+            number: row.number,
             petname: row.petname,
         })
     }

@@ -5,10 +5,15 @@
 
 use std::borrow::Cow;
 
+use super::customer_list::load_indexed_records;
 use crate::{
     model::{
-        codec::Coded, id::RelationshipId, limits::EXPORT_PAGE_MAX_BYTES, path::RecordPath,
-        time::Timestamp, value::Value,
+        codec::Coded,
+        id::RelationshipId,
+        limits::EXPORT_PAGE_MAX_BYTES,
+        path::{Kind, RecordPath},
+        time::Timestamp,
+        value::Value,
     },
     peer::subject,
     record::{self, RecordRow},
@@ -16,6 +21,7 @@ use crate::{
     step::{
         command::{Page, RecordSubject},
         store::StoreResult,
+        table::{Key, Table},
         tx::{StepResult, Tx},
     },
 };
@@ -66,6 +72,10 @@ pub fn visit_page(
         after: after.map(ToString::to_string),
     };
     let rows = record::scan_page(tx, None, &page)?;
+    if tx.is_remote() {
+        let tags = rows.iter().map(|row| tx.record_tag(&row.path()));
+        tx.prefetch([Table::RecordSubjects], tags)?;
+    }
 
     let mut long_bytes = 0;
     for (row, count) in rows.iter().zip(1..) {
@@ -107,6 +117,47 @@ pub fn visit_records(
         }
     }
     Ok(records.len())
+}
+
+/// Visits up to `limit` records of a kind about each of these customers.
+///
+/// # Errors
+/// `StoreFault` if the store fails or is damaged.
+pub fn visit_about(
+    tx: &Tx<'_>,
+    people: &[RelationshipId],
+    kind: &Kind,
+    limit: usize,
+    visit: &mut dyn FnMut(&ScannedRecord<'_>),
+) -> StoreResult<()> {
+    tx.prefetch([Table::RecordsBySubject], people.iter().copied())?;
+    for person in people {
+        let prefix = Key::records_of_kind_about(Some(*person), tx.kind_tag(kind));
+        for row in load_indexed_records(tx, &prefix, limit)? {
+            visit_row(tx, &row, visit)?;
+        }
+    }
+    Ok(())
+}
+
+/// Visits the record of a kind whose [`Tx::record_tag`] starts with these bytes, if there is one.
+///
+/// # Errors
+/// `StoreFault` if the store fails or is damaged.
+pub fn visit_tagged(
+    tx: &Tx<'_>,
+    kind: &Kind,
+    beginning: [u8; 8],
+    visit: &mut dyn FnMut(&ScannedRecord<'_>),
+) -> StoreResult<()> {
+    let prefix = Key::records_of(beginning[0], tx.kind_tag(kind));
+    let after = prefix.clone().join(&beginning).join(&[0; 8]);
+    for (key, row) in tx.scan_packed::<RecordRow>(&prefix, Some(&after), 1)? {
+        if key.last_id().starts_with(&beginning) {
+            visit_row(tx, &row, visit)?;
+        }
+    }
+    Ok(())
 }
 
 /// Visits one record, and returns the size of the long values that had to be read from rows of

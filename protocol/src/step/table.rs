@@ -304,6 +304,9 @@ tables! {
     ErasedTags = 0x1e, Unpadded;
     /// The scans that wait at a company's counter (0), and the scan of each customer (1).
     Queue = 0x1f, Unpadded;
+    /// The lists of a company's customers, whose rows are empty, and which of them each customer is
+    /// on (0). It is derived from the other tables.
+    Roster = 0xf0, Raw;
 }
 
 impl Table {
@@ -632,6 +635,11 @@ keys! {
     recalls(id: RelationshipId) = Recalls[id.as_bytes()];
     lost_mailbox(id: RelationshipId) = LostMailboxes[id.as_bytes()];
     number_to_link(id: RelationshipId) = NumbersToLink[id.as_bytes()];
+    /// The listings of all customers whose ids start with these bytes.
+    roster_entries(beginning: &[u8]) = Roster[&[0], beginning];
+    roster_list(list: [u8; 9]) = Roster[&list];
+    roster_listing(list: [u8; 9], order: u64, id: RelationshipId) =
+        Roster[&list, &order.to_be_bytes(), id.as_bytes()];
 
     // Lending.
     grant(relationship: RelationshipId, grant: GrantId) =

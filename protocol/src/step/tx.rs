@@ -639,6 +639,11 @@ impl<'a> Tx<'a> {
         self.tag(b"reason", reason)
     }
 
+    /// A keyed hash, for store keys, of a purpose or a short number that names a list of customers.
+    pub(crate) fn list_tag(&self, name: &str) -> [u8; 8] {
+        truncate_tag(self.tag(b"list", name))
+    }
+
     /// A keyed hash, for store keys, of the name of an employee or an API key.
     pub(crate) fn actor_tag(&self, name: &str) -> [u8; 16] {
         self.tag(b"actor", name)

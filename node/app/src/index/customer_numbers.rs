@@ -1,10 +1,8 @@
 //! Links a company's records to its customers by their number, whichever of the two gets it first.
 //!
 //! This happens only at the moment when one of them gets the number. So a record that was unlinked
-//! by hand stays so. Only the index can find the records that carry a number, so the engine queues
-//! each customer who gets one. [`link_queued`] empties that queue before anybody reads the index.
-
-use std::collections::HashSet;
+//! by hand stays so. Only an index can find the records that carry a number, so the engine queues
+//! each customer who gets one. [`link_queued`] empties that queue before anybody reads one.
 
 use allod_core::system::downcast_answer;
 use allod_protocol::{
@@ -14,8 +12,8 @@ use allod_protocol::{
 };
 use futures::FutureExt;
 
-use super::refresh_and_run;
-use crate::server::{Api, Reply, input::parse_record_path};
+use super::contacts;
+use crate::server::{Api, Reply};
 
 /// How many records the engine links in one step, and how many customers it takes off its queue.
 const LINKS_PER_STEP: usize = 250;
@@ -64,14 +62,11 @@ async fn drain_queue(api: Api) -> Reply<()> {
 
 /// Links each record that has no subject yet, and carries one of these customer numbers, to the
 /// customer with that number.
-async fn link_numbers(api: &Api, numbers: HashSet<String>) -> Reply<()> {
-    let finding = refresh_and_run(api.clone(), move |index| {
-        index.unlinked_with_numbers(&numbers)
-    });
-    let records = finding.await?;
-    let paths = records.iter().map(|record| parse_record_path(record));
-    let paths = paths.collect::<Result<_, _>>()?;
-    link_records(api, paths).await
+async fn link_numbers(api: &Api, numbers: Vec<String>) -> Reply<()> {
+    let wanted = numbers.clone();
+    let mut found = contacts::find(api, move |index| index.unlinked_with_numbers(&wanted)).await?;
+    found.retain(|it| it.number.as_ref().is_some_and(|it| numbers.contains(it)));
+    link_records(api, found.into_iter().map(|it| it.record).collect()).await
 }
 
 /// Links each of these records that has no subject yet to the customer whose number it carries, if

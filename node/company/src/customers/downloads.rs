@@ -2,28 +2,31 @@
 
 use allod_api::{
     CustomerFileJson, DoneJson, DownloadCustomers, DownloadJson, ForgetDownload, Items,
-    ListDownloads, ListedCustomerJson, Time, WrittenFileJson,
+    ListDownloads, Time, WrittenFileJson,
 };
-use allod_app::server::{Api, Reply, Routes, bad_parameter};
+use allod_app::{
+    index::contacts::Wait,
+    server::{Api, Reply, Routes, bad_parameter},
+};
 use allod_messages::{Lang, locale::Locale};
 use allod_protocol::{
     back_office::downloads::{self, BeginDownload, DownloadId, DownloadView},
-    model::{id::RelationshipId, refusal::Refusal},
+    model::{id::RelationshipId, purpose::Purpose, refusal::Refusal},
     step::command::Usage,
 };
 use strum::IntoEnumIterator;
 
 use super::{
-    roster,
-    roster::{CustomerFilter, Roster},
-    rows::{build_filter, customer_row},
+    filter::CustomerFilter,
+    reading::{CUSTOMERS_PER_STEP, read_customers},
+    roster::{self, Names},
+    rows::customer_row,
+    search::Matches,
+    sheet::Sheet,
 };
-use crate::customers::sheet::Sheet;
 
 /// The most values of one lent column in a row of a file.
 const COLUMN_VALUES_MAX: usize = 10_000;
-/// People whose values are in memory at once while a file is made.
-const CUSTOMERS_PER_BATCH: usize = 50;
 
 /// The routes of this module.
 pub fn routes() -> Routes {
@@ -37,12 +40,16 @@ async fn download_customers(
     api: Api,
     DownloadCustomers { body: request }: DownloadCustomers,
 ) -> Reply<CustomerFileJson> {
-    let search = request.search.as_deref();
-    let purpose = request.purpose.as_deref();
-    let filter = build_filter(&api, search, purpose).await?;
+    let filter = CustomerFilter::parse(request.search.as_deref(), request.purpose.as_deref())?;
     let locale = parse_locale(request.lang.as_deref())?;
 
-    let customers = roster::lock_complete(&api).await?.find(&filter, api.now());
+    roster::catch_up(&api, Wait::ForAll).await?;
+    let customers = if filter.words.is_empty() {
+        roster::all(&api, filter.purpose.as_ref()).await?
+    } else {
+        let matches = Matches::find(&api, &filter, Wait::ForAll).await?;
+        matches.load(&api, 0, usize::MAX).await?
+    };
     if customers.is_empty() {
         return Err(Refusal::NothingToDownload {}.into());
     }
@@ -52,8 +59,16 @@ async fn download_customers(
         Some(file) if !file.is_empty() => file,
         _ => default_file_name(&locale, id),
     };
+    api.run(BeginDownload {
+        id,
+        file: file.clone(),
+        purpose: filter.purpose.clone(),
+    })
+    .await?;
     let mut sheet = Sheet::new(locale);
-    record_download(&api, id, &file, &filter, &customers, |row| sheet.add(&row)).await?;
+    for batch in customers.chunks(CUSTOMERS_PER_STEP) {
+        add_rows(&api, id, filter.purpose.as_ref(), batch, &mut sheet).await?;
+    }
 
     let recorded = WrittenFileJson {
         download: id.to_full_string(),
@@ -82,60 +97,39 @@ fn default_file_name(locale: &Locale, id: DownloadId) -> String {
     format!("{stem}-{today}-{}.csv", id.short())
 }
 
-/// Records that these customers are in a downloaded file, and passes the row of each to `add_row`.
-async fn record_download(
+/// Records that these customers are in a downloaded file, and adds their rows to it.
+async fn add_rows(
     api: &Api,
     id: DownloadId,
-    file: &str,
-    filter: &CustomerFilter,
+    purpose: Option<&Purpose>,
     customers: &[RelationshipId],
-    mut add_row: impl FnMut(ListedCustomerJson),
+    sheet: &mut Sheet,
 ) -> Reply<()> {
-    if !customers.is_empty() {
-        api.run(BeginDownload {
-            id,
-            file: file.to_owned(),
-            purpose: filter.purpose.clone(),
-        })
-        .await?;
+    let purposes = purpose.into_iter().cloned().collect();
+    let mut views = read_customers(api, customers, Some(purposes), &Usage::Downloaded(id)).await?;
+    if purpose.is_some() {
+        views.retain(|view| !view.grants.is_empty());
+    } else {
+        // The file then lists all of a customer's grants, without their values.
+        views = read_customers(api, customers, None, &Usage::NoValues).await?;
     }
 
-    for batch in customers.chunks(CUSTOMERS_PER_BATCH) {
-        let purposes = filter.purpose.iter().cloned().collect();
-        let mut views =
-            roster::read_customers(api, batch, Some(purposes), &Usage::Downloaded(id)).await?;
-        if filter.purpose.is_none() {
-            // The file then lists all of a customer's grants, without their values.
-            views = roster::read_customers(api, batch, None, &Usage::NoValues).await?;
-        }
-
-        let roster = roster::lock_complete(api).await?;
-        for view in views
-            .iter()
-            .filter(|view| roster.still_matches(filter, view))
-        {
-            add_row(customer_row(&roster, view, COLUMN_VALUES_MAX));
-        }
+    let names = Names::load(api, customers.to_vec()).await?;
+    for view in &views {
+        sheet.add(&customer_row(&names, view, COLUMN_VALUES_MAX));
     }
     Ok(())
 }
 
-/// Lists the downloads. Those that must be deleted come first, and then the newest.
 async fn list_downloads(api: Api, _: ListDownloads) -> Reply<Items<DownloadJson>> {
-    let mut views = api.output(downloads::ListDownloads).await?;
-    views.sort_by_key(|view| (view.due_for.is_empty(), std::cmp::Reverse(view.download.at)));
-    let named = views
-        .iter()
-        .flat_map(|view| view.due_for.iter().copied())
-        .collect();
-    let roster = roster::lock_including(&api, named).await?;
-    Ok(views
-        .into_iter()
-        .map(|view| download_json(view, &roster))
-        .collect())
+    let views = api.output(downloads::ListDownloads).await?;
+    let named = views.iter().flat_map(|view| view.due_for.iter().copied());
+    let names = Names::load(&api, named.collect()).await?;
+    let downloads = views.into_iter().map(|view| download_json(view, &names));
+    Ok(Items::single_page(downloads.collect::<Vec<_>>()))
 }
 
-fn download_json(view: DownloadView, roster: &Roster) -> DownloadJson {
+fn download_json(view: DownloadView, names: &Names) -> DownloadJson {
     let DownloadView {
         download,
         due_for,
@@ -147,7 +141,7 @@ fn download_json(view: DownloadView, roster: &Roster) -> DownloadJson {
         at: Time(download.at),
         purpose: download.purpose.map(|purpose| purpose.to_string()),
         rows: download.people,
-        delete_for: due_for.into_iter().map(|id| roster.name_of(id)).collect(),
+        delete_for: due_for.into_iter().map(|id| names.name_of(id)).collect(),
         more: is_truncated,
     }
 }

@@ -7,7 +7,7 @@ use allod_api::{
     AddressLabelJson, Items, KnownNameJson, ReadLentJson, ShowCustomerNames, ShowLabel,
 };
 use allod_app::{
-    index::with_index,
+    index::contacts::Wait,
     relationships::overview::{read_lent_values, shown_today},
     server::{Api, Reply, Routes, bad_parameter},
 };
@@ -22,11 +22,13 @@ use allod_protocol::{
         tx::{StepResult, Tx},
     },
 };
+use allod_search::contacts::load_contacts_of;
 use itertools::Itertools;
 
 use super::{
     lent_name::{NAME_FIELDS, lent_name},
-    roster::read_customers,
+    reading::read_customers,
+    search::lock_contacts,
 };
 
 /// The most customers in one request for names: more than a screen lists.
@@ -110,22 +112,16 @@ async fn customer_names(api: Api, request: ShowCustomerNames) -> Reply<Items<Kno
     let people: Option<Vec<_>> = people.map(|id| RelationshipId::parse(id)).collect();
     let people = people.ok_or_else(|| bad_parameter("people", "must be whole `c-` ids"))?;
 
-    Ok(Items::single_page(local_names(&api, &people).await?))
-}
-
-/// The names of those of these people who connected without one.
-async fn local_names(api: &Api, people: &[RelationshipId]) -> Reply<Vec<KnownNameJson>> {
-    let people = people.to_vec();
     let people = api.step(move |tx| filter_nameless(tx, people)).await?;
-    let mut nameless = read_customers(api, &people, None, &Usage::NoValues).await?;
+    let mut nameless = read_customers(&api, &people, None, &Usage::NoValues).await?;
 
-    let mut names = recorded_names(api, nameless.iter().map(|view| view.id).collect()).await?;
+    let mut names = recorded_names(&api, nameless.iter().map(|view| view.id).collect()).await?;
     nameless.retain(|view| {
         let person = view.id.to_full_string();
         names.iter().all(|known| known.person != person)
     });
-    names.extend(lent_names(api, &nameless).await?);
-    Ok(names)
+    names.extend(lent_names(&api, &nameless).await?);
+    Ok(names.into_iter().collect())
 }
 
 fn filter_nameless(tx: &Tx<'_>, people: Vec<RelationshipId>) -> StepResult<Vec<RelationshipId>> {
@@ -146,11 +142,15 @@ async fn recorded_names(api: &Api, people: Vec<RelationshipId>) -> Reply<Vec<Kno
         return Ok(Vec::new());
     }
 
-    let contacts = with_index(api, move |index| index.contacts_of(&people)).await?;
+    // This links the contact of somebody who has just come with a customer number.
+    drop(lock_contacts(api, Wait::ForScreen).await?);
+    let contacts = api
+        .step(move |tx| Ok(load_contacts_of(tx, &people)?))
+        .await?;
     let mut names = Vec::new();
     let mut viewed = Vec::new();
-    for (person, (_, fields)) in contacts {
-        let name = name_in(&fields);
+    for (person, contact) in contacts {
+        let name = name_in(&contact.fields);
         if !name.is_empty() {
             viewed.push(Some(person));
             names.push(KnownNameJson {

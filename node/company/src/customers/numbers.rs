@@ -2,10 +2,11 @@
 
 use allod_api::{CheckCustomerNumber, NumberCheckJson};
 use allod_app::{
-    index::with_index,
+    index::contacts,
     server::{Api, Reply, Routes},
 };
 use allod_protocol::operations::customer_list::FindByNumbers;
+use allod_search::contacts::significant_part;
 
 /// The routes of this module.
 pub fn routes() -> Routes {
@@ -19,9 +20,10 @@ async fn check_customer_number(api: Api, request: CheckCustomerNumber) -> Reply<
         .output(FindByNumbers(vec![typed.to_owned(), wanted.clone()]))
         .await?;
 
-    let listed = with_index(&api, |index| index.contact_numbers()).await?;
-    let contacts = listed.iter().filter(|(number, _)| number == typed).count();
-    let mut numbers = listed.into_iter().map(|(number, _)| number);
+    let numbers = [typed.to_owned()];
+    let listed = contacts::find(&api, move |index| index.contacts_with_numbers(&numbers)).await?;
+    let mut numbers = listed.into_iter().filter_map(|contact| contact.number);
+    let contacts = numbers.clone().filter(|number| number == typed).count();
     Ok(NumberCheckJson {
         holder: holders
             .into_iter()
@@ -31,15 +33,4 @@ async fn check_customer_number(api: Api, request: CheckCustomerNumber) -> Reply<
         contacts,
         listed_as: numbers.find(|number| contacts == 0 && significant_part(number) == wanted),
     })
-}
-
-/// A number's letters and digits in lower case, without the zeros in front of its first digits.
-fn significant_part(number: &str) -> String {
-    let signs: String = number
-        .chars()
-        .filter(|sign| sign.is_alphanumeric())
-        .collect();
-    let digits = signs.trim_start_matches(char::is_alphabetic);
-    let prefix = &signs[..signs.len() - digits.len()];
-    format!("{prefix}{}", digits.trim_start_matches('0')).to_lowercase()
 }

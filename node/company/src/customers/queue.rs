@@ -7,7 +7,7 @@ use allod_protocol::{
     model::id::RelationshipId,
 };
 
-use super::roster;
+use super::roster::Names;
 
 /// The most scans that are listed at once. Older ones follow as these are served.
 const LISTED_MAX: usize = 500;
@@ -24,9 +24,11 @@ async fn show_queue(api: Api, _: ShowQueue) -> Reply<QueueJson> {
     waiting.truncate(LISTED_MAX);
 
     let people = waiting.iter().map(|scan| scan.person).collect();
-    let roster = roster::lock_including(&api, people).await?;
-    let scans = waiting.iter().rev().map(|scan| CustomerDeedJson {
-        who: roster.name_of(scan.person),
+    let names = Names::load(&api, people).await?;
+    waiting.reverse();
+    waiting.sort_by_key(|scan| scan.at);
+    let scans = waiting.iter().map(|scan| CustomerDeedJson {
+        who: names.name_of(scan.person),
         did: scan.into(),
     });
     Ok(QueueJson {

@@ -1,179 +1,231 @@
-//! Routes under `/v1/customers`. They are for a company, and none reads all relationships.
+//! Routes under `/v1/customers`, and the table of customers. They are for a company, and none reads
+//! all relationships.
 
-use std::collections::HashSet;
-
-use allod_api::{
-    CustomerDeedJson, CustomerNewsJson, CustomerTableJson, DueRequestJson, HeldPurgesJson,
-    ListCustomers, ListedCustomerJson, OwnContactJson, ShowCustomerNews, Time,
-};
+use allod_api::{CustomerTableJson, ListCustomers, ListedCustomerJson};
 use allod_app::{
-    index::with_index,
+    index::contacts::{self, Wait},
     relationships::overview::shown_today,
     server::{Api, Reply, Routes, input::parse_offset, parse_page},
 };
 use allod_protocol::{
-    back_office::{audit, feed::RecentActivity, systems::System},
-    exchanges::rights::Request,
+    back_office::audit,
     model::id::RelationshipId,
-    peer::case::{Case, CaseTable},
-    sharing::{parcels::CountOpenOrders, purges::ListPendingPurges},
-    step::{
-        command::{Page, PeerState, PersonView, Usage},
-        task::Task,
-        tx::{StepError, Tx},
-    },
+    operations::roster::Position,
+    sharing::parcels::CountOpenOrders,
+    step::command::{Page, PersonView, Usage},
 };
-use tokio::sync::OwnedMutexGuard;
+use allod_search::contacts::{Contact, load_contacts_of};
 
 use super::{
-    roster,
-    roster::{CustomerFilter, Roster},
-    rows::{build_filter, customer_row, unconnected_row},
+    filter::CustomerFilter,
+    reading::read_customers,
+    roster::{self, Names},
+    rows::{contact_json, customer_row, unconnected_row},
+    search::{Matches, lock_contacts},
 };
 
-/// The most asks, requests or doubted customers that the news names.
-const NAMED_MAX: usize = 3;
 /// The most values of one lent column in a row of the table.
 const COLUMN_VALUES_MAX: usize = 5;
 
-/// How much of the roster a request waits for.
-#[derive(Clone, Copy)]
-enum RosterWait {
-    /// All customers.
-    Complete,
-    /// Enough for a screen, so that the answer may be partial.
-    Partial,
-}
-
-impl RosterWait {
-    /// The choice that a request makes with its parameter `so_far`.
-    fn from_so_far(so_far: bool) -> Self {
-        if so_far {
-            Self::Partial
-        } else {
-            Self::Complete
-        }
-    }
-}
-
-/// The routes of this module, and those of downloads, names and the queue.
+/// The routes of this module, and those of downloads, names, news and the queue.
 pub fn routes() -> Routes {
-    routes!("customers", [customer_table, customer_news])
+    routes!("customers", [customer_table])
         .merge(super::downloads::routes())
         .merge(super::names::routes())
+        .merge(super::news::routes())
         .merge(super::numbers::routes())
         .merge(super::queue::routes())
 }
 
+/// Where a page begins: after a customer of the roster, or after so many rows.
+#[derive(Clone, Copy)]
+struct Start {
+    after: Option<Position>,
+    skip: usize,
+}
+
+impl Start {
+    fn parse(cursor: Option<&str>, filter: &CustomerFilter) -> Reply<Self> {
+        match cursor.map(str::parse) {
+            Some(Ok(position)) if filter.words.is_empty() => Ok(Self {
+                after: Some(position),
+                skip: 0,
+            }),
+            _ => Ok(Self {
+                after: None,
+                skip: parse_offset(cursor)? as usize,
+            }),
+        }
+    }
+}
+
+/// A page's customers who have connected.
+struct Connected {
+    people: Vec<RelationshipId>,
+    /// How many rows of the page they take. Some of those may match no more.
+    row_count: usize,
+    total: usize,
+    /// The cursor, if more of them follow.
+    next: Option<String>,
+    is_complete: bool,
+}
+
+/// A page's customers who are only in the company's own records.
+struct Unconnected {
+    contacts: Vec<Contact>,
+    total: usize,
+    is_complete: bool,
+}
+
+/// Those who have connected come first, and then those who are only in the company's own records.
 async fn customer_table(api: Api, request: ListCustomers) -> Reply<CustomerTableJson> {
-    let mut filter =
-        build_filter(&api, request.search.as_deref(), request.purpose.as_deref()).await?;
-    if request.shown {
-        let roster = lock_roster(&api, RosterWait::from_so_far(request.so_far)).await?;
-        roster.match_lent_names(&mut filter, api.now());
-    }
-    filter.is_for_screen = request.shown;
-    let Page { limit, after } = parse_page(request.limit, request.after.clone())?;
-
-    let skipped = parse_offset(after.as_deref())? as usize;
-
-    let searched_purpose = if filter.words.is_empty() {
-        None
-    } else {
-        filter.purpose.clone()
+    let filter = CustomerFilter {
+        is_for_screen: request.shown,
+        ..CustomerFilter::parse(request.search.as_deref(), request.purpose.as_deref())?
     };
-    if let Some(purpose) = searched_purpose.clone() {
-        api.run(audit::RecordSearch(purpose)).await?;
+    let Page { limit, after } = parse_page(request.limit, request.after)?;
+    let start = Start::parse(after.as_deref(), &filter)?;
+    let wait = Wait::from_so_far(request.so_far);
+
+    let is_listed = roster::catch_up(&api, wait).await?;
+    if let Some(purpose) = &filter.purpose
+        && !filter.words.is_empty()
+    {
+        api.run(audit::RecordSearch(purpose.clone())).await?;
     }
 
-    let wait = RosterWait::from_so_far(request.so_far);
-    let mut table = local_table(&api, &filter, wait, skipped, limit).await?;
+    let connected = if filter.words.is_empty() {
+        list_connected(&api, &filter, start, limit).await?
+    } else {
+        search_connected(&api, &filter, wait, start.skip, limit).await?
+    };
+    let skip = start.skip.saturating_sub(connected.total);
+    let room = limit - connected.row_count;
+    let unconnected = search_unconnected(&api, &filter, wait, skip, room).await?;
 
+    let has_unconnected = !unconnected.contacts.is_empty();
+    let mut items = load_rows(&api, &connected.people, &filter, has_unconnected).await?;
+    let mut found = connected.total + unconnected.total;
+    found = found.saturating_sub(connected.row_count - items.len());
+    items.extend(unconnected.contacts.into_iter().map(unconnected_row));
     // The count on a page beyond the last row would confirm a lent value, although its lender is
     // not notified of any use.
-    let has_searched_values =
-        searched_purpose.is_some() || (request.shown && !filter.words.is_empty());
-    if has_searched_values && table.items.is_empty() {
-        table.found = 0;
+    if filter.searches_values() && items.is_empty() {
+        found = 0;
     }
-    Ok(table)
+
+    let has_more = skip + room < unconnected.total;
+    let next_offset = has_more.then(|| (connected.total + skip + room).to_string());
+    Ok(CustomerTableJson {
+        items,
+        next: connected.next.or(next_offset),
+        found,
+        unconnected: unconnected.total,
+        partial: !(is_listed && connected.is_complete && unconnected.is_complete),
+        purposes: api.step(roster::load_purposes).await?,
+    })
 }
 
-async fn lock_roster(api: &Api, wait: RosterWait) -> Reply<OwnedMutexGuard<Roster>> {
-    match wait {
-        RosterWait::Partial => roster::lock_partial(api).await,
-        RosterWait::Complete => roster::lock_complete(api).await,
-    }
-}
-
-/// A page of the customers. Those who have paired come first, and then those who are only
-/// in the company's own records.
-async fn local_table(
+async fn list_connected(
     api: &Api,
     filter: &CustomerFilter,
-    wait: RosterWait,
-    skipped: usize,
+    start: Start,
     limit: usize,
-) -> Reply<CustomerTableJson> {
-    let roster = lock_roster(api, wait).await?;
-    let (paired_count, first) = roster.find_first(filter, api.now(), skipped + limit);
-    let partial = roster.is_partial();
-    drop(roster);
+) -> Reply<Connected> {
+    let total = roster::count(api, filter.purpose.clone()).await?;
+    let mut page = Vec::new();
+    if start.skip < total {
+        let purpose = filter.purpose.as_ref();
+        page = roster::page(api, purpose, start.after, start.skip, limit + 1).await?;
+    }
 
-    let people: Vec<_> = first.into_iter().skip(skipped).collect();
-    let (unconnected_count, unconnected_rows) = search_unconnected(
-        api,
-        filter,
-        skipped.saturating_sub(paired_count),
-        limit - people.len(),
-    )
-    .await?;
-    let ids = people.clone();
-    let mut contacts = with_index(api, move |index| index.contacts_of(&ids)).await?;
+    let next = (page.len() > limit).then(|| page[limit - 1].to_string());
+    page.truncate(limit);
+    Ok(Connected {
+        people: page.iter().map(|position| position.person).collect(),
+        row_count: page.len(),
+        total,
+        next,
+        is_complete: true,
+    })
+}
 
+async fn search_connected(
+    api: &Api,
+    filter: &CustomerFilter,
+    wait: Wait,
+    skip: usize,
+    limit: usize,
+) -> Reply<Connected> {
+    let matches = Matches::find(api, filter, wait).await?;
+    let total = matches.count();
+    Ok(Connected {
+        people: matches.load(api, skip, limit).await?,
+        row_count: total.saturating_sub(skip).min(limit),
+        total,
+        next: (skip + limit < total).then(|| (skip + limit).to_string()),
+        is_complete: matches.is_complete,
+    })
+}
+
+/// None of them lends for a purpose.
+async fn search_unconnected(
+    api: &Api,
+    filter: &CustomerFilter,
+    wait: Wait,
+    skip: usize,
+    limit: usize,
+) -> Reply<Unconnected> {
+    if filter.purpose.is_some() {
+        return Ok(Unconnected {
+            contacts: Vec::new(),
+            total: 0,
+            is_complete: true,
+        });
+    }
+
+    let index = lock_contacts(api, wait).await?;
+    let is_complete = index.filled_so_far().is_none();
+    let words = filter.words.clone();
+    let searching = move || Ok(index.search_unlinked(&words, skip, limit));
+    let (total, keys) = api.system().run_blocking(searching).await?;
+    Ok(Unconnected {
+        contacts: contacts::load(api, &keys).await?,
+        total,
+        is_complete,
+    })
+}
+
+/// Reads the rows of these customers, and audits that an employee sees their contacts.
+async fn load_rows(
+    api: &Api,
+    people: &[RelationshipId],
+    filter: &CustomerFilter,
+    has_unconnected: bool,
+) -> Reply<Vec<ListedCustomerJson>> {
+    let ids = people.to_vec();
+    let mut contacts = api.step(move |tx| Ok(load_contacts_of(tx, &ids)?)).await?;
     if api.login().is_some() {
         // `None` stands for the records that belong to no relationship.
         let mut viewed: Vec<_> = contacts.keys().copied().map(Some).collect();
-        if !unconnected_rows.is_empty() {
+        if has_unconnected {
             viewed.push(None);
         }
         api.run(audit::RecordView(viewed)).await?;
     }
 
-    let views = read_for_table(api, &people, filter).await?;
-    let listed = views.iter().map(|view| view.id).collect();
-    let open_orders = api.output(CountOpenOrders(listed)).await?;
-    let roster = roster::lock_including(api, people.clone()).await?;
-    let now = api.now();
-    let mut items = Vec::new();
-    for (view, open_orders) in views
-        .iter()
-        .zip(open_orders)
-        .filter(|(view, _)| roster.still_matches(filter, view))
-    {
-        let contact = contacts
-            .remove(&view.id)
-            .map(|(record, fields)| OwnContactJson { record, fields });
-        items.push(ListedCustomerJson {
-            contact,
-            open_orders: (open_orders > 0).then_some(open_orders),
-            ..customer_row(&roster, view, COLUMN_VALUES_MAX)
-        });
-    }
+    let mut views = read_for_table(api, people, filter).await?;
+    views.retain(|view| filter.purpose.is_none() || !view.grants.is_empty());
+    let listed = Vec::from_iter(views.iter().map(|view| view.id));
+    let open_orders = api.output(CountOpenOrders(listed.clone())).await?;
+    let names = Names::load(api, listed).await?;
 
-    let total = paired_count + unconnected_count;
-    let end = skipped + people.len() + unconnected_rows.len();
-    let no_longer_matching = people.len() - items.len();
-    items.extend(unconnected_rows);
-
-    Ok(CustomerTableJson {
-        next: (end < total).then(|| end.to_string()),
-        found: total - no_longer_matching,
-        unconnected: unconnected_count,
-        partial,
-        purposes: roster.purposes(now),
-        items,
-    })
+    let row = |(view, open_orders): (&PersonView, usize)| ListedCustomerJson {
+        contact: contacts.remove(&view.id).map(contact_json),
+        open_orders: (open_orders > 0).then_some(open_orders),
+        ..customer_row(&names, view, COLUMN_VALUES_MAX)
+    };
+    Ok(views.iter().zip(open_orders).map(row).collect())
 }
 
 /// Reads these customers from the engine. Values are read only for the filter's purpose, and that
@@ -196,152 +248,5 @@ async fn read_for_table(
         ),
         None => (None, Usage::NoValues),
     };
-    roster::read_customers(api, people, purposes, &usage).await
-}
-
-/// Searches the customers who are only in the company's own records. Returns their count and a page
-/// of them. None of them lends for a purpose.
-async fn search_unconnected(
-    api: &Api,
-    filter: &CustomerFilter,
-    skipped: usize,
-    limit: usize,
-) -> Reply<(usize, Vec<ListedCustomerJson>)> {
-    if filter.purpose.is_some() {
-        return Ok((0, Vec::new()));
-    }
-
-    let words = filter.words.clone();
-    let skip = u32::try_from(skipped).unwrap_or(u32::MAX);
-    let limit = u32::try_from(limit).unwrap_or(u32::MAX);
-    let (count, contacts) = with_index(api, move |index| {
-        index.search_unlinked_contacts(&words, skip, limit)
-    })
-    .await?;
-    Ok((count, contacts.into_iter().map(unconnected_row).collect()))
-}
-
-/// Finds the company's systems that hold up the confirmation of purges, if any do.
-fn find_held_purges(tx: &mut Tx<'_>) -> Result<Option<HeldPurgesJson>, StepError> {
-    const PURGES_CHECKED_MAX: usize = 100;
-
-    let mut waiting = Task::run(ListPendingPurges, tx)?;
-    waiting.sort_by_key(|(_, since)| *since);
-
-    let mut systems = Vec::new();
-    for system in System::load_all(tx)? {
-        for (person, _) in waiting.iter().take(PURGES_CHECKED_MAX) {
-            if !system.has_confirmed(tx, *person)? {
-                systems.push(system.name);
-                break;
-            }
-        }
-    }
-
-    if systems.is_empty() {
-        return Ok(None);
-    }
-    Ok(waiting.first().map(|(_, since)| HeldPurgesJson {
-        people: waiting.len(),
-        since: Time(*since),
-        systems,
-    }))
-}
-
-async fn customer_news(api: Api, request: ShowCustomerNews) -> Reply<CustomerNewsJson> {
-    let wait = RosterWait::from_so_far(request.so_far);
-    local_news(&api, wait).await
-}
-
-/// Lists some of the customers who have an open rights request.
-fn list_requesters(tx: &mut Tx<'_>) -> Result<Vec<RelationshipId>, StepError> {
-    const REQUESTS_MAX: usize = 50;
-
-    let rows = tx.scan_raw(&Request::key_prefix(CaseTable::Open), None, REQUESTS_MAX)?;
-    Ok(rows
-        .iter()
-        .map(|(key, _)| RelationshipId::from_bytes(key.id_at(2)))
-        .collect())
-}
-
-/// The recent activity of the customers, their counts, and the cases that wait for the
-/// company.
-async fn local_news(api: &Api, wait: RosterWait) -> Reply<CustomerNewsJson> {
-    let activities = api.output(RecentActivity).await?;
-    let purges = api.step(find_held_purges).await?;
-
-    let mut named: Vec<_> = activities.iter().map(|activity| activity.person).collect();
-    let was_partial = lock_roster(api, wait).await?.is_partial();
-    if was_partial {
-        named.extend(api.step(list_requesters).await?);
-    }
-
-    let roster = roster::lock_including(api, named.clone()).await?;
-    let now = api.now();
-    // What a partial roster has read of anybody else may be out of date.
-    let partial = roster.is_partial();
-    let named: HashSet<_> = named.into_iter().collect();
-
-    let mut proposing = 0;
-    let mut connected = 0;
-    let mut lending = 0;
-    let mut requests = Vec::new();
-    let mut asks = Vec::new();
-    let mut doubted = Vec::new();
-    for (id, customer) in &roster.people {
-        if partial && !named.contains(id) {
-            continue;
-        }
-
-        let standing = &customer.standing;
-        connected += usize::from(customer.state != PeerState::Closed);
-        lending += usize::from(customer.is_lending(now));
-        proposing += usize::from(standing.has_open_proposal);
-        for (due, request) in &standing.requests {
-            requests.push((*due, *request, *id));
-        }
-        asks.extend(standing.ask);
-        if standing.is_doubted {
-            doubted.push(*id);
-        }
-    }
-
-    requests.sort_unstable();
-    asks.sort_unstable();
-    doubted.sort_unstable();
-    let due = requests
-        .iter()
-        .take(NAMED_MAX)
-        .map(|(due, request, id)| DueRequestJson {
-            request: request.to_full_string(),
-            who: roster.name_of(*id),
-            due: Time(*due),
-        });
-
-    let deeds = activities.iter().map(|activity| CustomerDeedJson {
-        who: roster.name_of(activity.person),
-        did: activity.into(),
-    });
-
-    Ok(CustomerNewsJson {
-        partial,
-        connected,
-        lending,
-        deeds: deeds.collect(),
-        requests: requests.len(),
-        due: due.collect(),
-        proposing,
-        asks: asks
-            .iter()
-            .take(NAMED_MAX)
-            .map(ToString::to_string)
-            .collect(),
-        doubted: doubted
-            .iter()
-            .take(NAMED_MAX)
-            .map(RelationshipId::to_full_string)
-            .collect(),
-        others: asks.len().saturating_sub(NAMED_MAX) + doubted.len().saturating_sub(NAMED_MAX),
-        purges,
-    })
+    read_customers(api, people, purposes, &usage).await
 }

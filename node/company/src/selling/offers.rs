@@ -28,7 +28,7 @@ use tokio::time::sleep;
 
 use super::quote_requests::{self, OpenQuoteRequest, require_company};
 use crate::{
-    customers::roster::{self, Roster},
+    customers::roster::Names,
     selling::{
         board_sync,
         outbox::{self, Outbox},
@@ -191,10 +191,10 @@ pub async fn show(
     };
 
     let closed = quote_requests::is_quote_request_closed(api, &view).await?;
-    let roster = roster::lock_including(api, choosers(std::slice::from_ref(&view))).await?;
+    let names = Names::load(api, choosers(std::slice::from_ref(&view))).await?;
     Ok(OwnOfferJson {
         closed,
-        ..offer_json(api, view, &followers, &roster, audience)
+        ..offer_json(api, view, &followers, &names, audience)
     })
 }
 
@@ -207,14 +207,14 @@ pub async fn list(
     require_company(api)?;
     let listing = api.output(ListOffers(page)).await?;
     let followers = api.output(CountFollowers).await?;
-    let roster = roster::lock_including(api, choosers(&listing.items)).await?;
+    let names = Names::load(api, choosers(&listing.items)).await?;
 
     let mut items = Vec::new();
     for view in listing.items {
         let closed = quote_requests::is_quote_request_closed(api, &view).await?;
         items.push(OwnOfferJson {
             closed,
-            ..offer_json(api, view, &followers, &roster, audience)
+            ..offer_json(api, view, &followers, &names, audience)
         });
     }
 
@@ -231,12 +231,12 @@ pub async fn overview(api: &Api) -> Result<SellingJson, Failure> {
     let followers = api.output(CountFollowers).await?;
     let relays = api.output(ManageRelays::List).await?;
     let domain = api.output(ManageDomain::Show).await?;
-    let roster = roster::lock_including(api, choosers(&standing)).await?;
+    let names = Names::load(api, choosers(&standing)).await?;
 
     Ok(SellingJson {
         standing: standing
             .into_iter()
-            .map(|view| offer_json(api, view, &followers, &roster, Audience::Owner))
+            .map(|view| offer_json(api, view, &followers, &names, Audience::Owner))
             .collect(),
         followers: followers.total,
         has_domain: domain.is_some(),
@@ -318,7 +318,7 @@ fn offer_json(
     api: &Api,
     view: OwnOfferView,
     followers: &FollowerCounts,
-    roster: &Roster,
+    names: &Names,
     audience: Audience,
 ) -> OwnOfferJson {
     let peer = match audience {
@@ -333,7 +333,7 @@ fn offer_json(
             Audience::Owner => {
                 chosen_by.push(choice.peer.clone());
                 choices.push(OwnChoiceJson {
-                    who: roster.name_of(choice.person),
+                    who: names.name_of(choice.person),
                     at: Time(choice.at),
                 });
             }

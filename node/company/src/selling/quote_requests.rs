@@ -44,7 +44,7 @@ use tokio::{
 };
 
 use crate::{
-    customers::roster::{self, Roster},
+    customers::roster::Names,
     selling::{
         board_sync::{self, BoardSync},
         boards::Boards,
@@ -519,10 +519,10 @@ impl OpenQuoteRequest {
 
     /// The quote request with its customer and our quotes. `quotes` is used only for a request on a
     /// board, since a customer's comes with its own.
-    fn into_json(self, quotes: &[OwnOfferView], roster: &Roster) -> ReceivedQuoteRequestJson {
+    fn into_json(self, quotes: &[OwnOfferView], names: &Names) -> ReceivedQuoteRequestJson {
         let mut json = self.public_json();
         let quotes_left = if let Some(quote_request) = self.from_customer {
-            json.who = Some(roster.name_of(quote_request.person));
+            json.who = Some(names.name_of(quote_request.person));
             json.clauses = convert_all(&quote_request.terms);
             json.quotes = quote_request
                 .quotes
@@ -562,12 +562,12 @@ pub async fn describe_quote_requests(
         .filter_map(|quote_request| quote_request.from_customer.as_ref())
         .map(|view| view.person)
         .collect();
-    let roster = roster::lock_including(api, customers).await?;
+    let names = Names::load(api, customers).await?;
 
     Ok(quote_requests
         .into_iter()
         .zip(quotes)
-        .map(|(quote_request, quotes)| quote_request.into_json(&quotes, &roster))
+        .map(|(quote_request, quotes)| quote_request.into_json(&quotes, &names))
         .collect())
 }
 

@@ -264,18 +264,20 @@ async fn many_commands_that_wait_share_one_commit() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn search_knows_of_a_changed_record_by_the_time_of_the_answer_and_forgets_it_at_the_lock() {
+    use allod_core::changes::RecordReader::Search;
+
     let rig = Rig::open().await;
     let changes = &rig.event_buffer.changes;
-    changes.take_record_changes();
+    changes.take_record_changes(Search);
     rig.engine.run(set()).await.unwrap();
     assert_eq!(
-        changes.take_record_changes(),
+        changes.take_record_changes(Search),
         Some([RecordChange::Record("contact/me".parse().unwrap())].into())
     );
 
     rig.engine.run(set()).await.unwrap();
     rig.engine.lock().await.unwrap();
-    assert_eq!(changes.take_record_changes(), None);
+    assert_eq!(changes.take_record_changes(Search), None);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

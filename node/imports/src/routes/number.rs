@@ -6,8 +6,10 @@
 use std::collections::HashMap;
 
 use allod_api::{ListColumnJson, file_format::Format};
-use allod_app::server::{Api, Reply};
-use allod_app::{index::with_index, server::input::parse_record_path};
+use allod_app::{
+    index::contacts,
+    server::{Api, Reply},
+};
 use allod_core::failure::NodeRefusal;
 use allod_formats::import::Records;
 use allod_protocol::{model::path::RecordPath, step::command::RecordIdentity};
@@ -139,16 +141,17 @@ pub(super) async fn link_to_customers(
 /// A number that several rows or several contacts have names none.
 async fn find_contacts(api: &Api, numbers: &[String]) -> Reply<HashMap<String, RecordPath>> {
     let in_file = numbers.iter().counts();
-    let stored = with_index(api, |index| index.contact_numbers()).await?;
+    let wanted = numbers.to_vec();
+    let stored = contacts::find(api, move |index| index.contacts_with_numbers(&wanted)).await?;
     // A stored number may have the apostrophe by which a spreadsheet kept it a text.
     let stored = stored
         .into_iter()
-        .map(|(number, path)| (number.trim_matches('\'').to_owned(), path));
+        .filter_map(|it| Some((it.number?.trim_matches('\'').to_owned(), it.record)));
 
     let mut known = HashMap::new();
     for (number, paths) in stored.into_group_map() {
         if let ([path], Some(1)) = (&paths[..], in_file.get(&number)) {
-            known.insert(number, parse_record_path(path)?);
+            known.insert(number, path.clone());
         }
     }
     Ok(known)

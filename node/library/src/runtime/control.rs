@@ -99,7 +99,7 @@ fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
         Box::pin(files::clean_up_forever(api.clone())),
         Box::pin(books::warm_up(api.clone())),
         Box::pin(mirror::start(api.clone())),
-        Box::pin(customers::roster::follow_feed(api.clone())),
+        Box::pin(customers::indexing::follow_forever(api.clone())),
         Box::pin(selling::background::sell_forever(api.clone())),
         Box::pin(allod_company::codes::follow_relay_limits(api.clone())),
         Box::pin(allod_daemon::shard_addresses::announce_addresses(

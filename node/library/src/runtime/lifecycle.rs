@@ -251,7 +251,7 @@ async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
         api.state::<LastViews>().clear();
         api.state::<Previews>().clear();
         allod_app::books::wipe(&api).await;
-        allod_company::customers::roster::clear(&api).await;
+        allod_company::customers::indexing::wipe(&api).await;
         extension_of(&api).clear_personal_data(&api).await;
         Ok(())
     });
@@ -304,7 +304,7 @@ pub(super) fn wake_features(api: &Api) {
     extension_of(api).wake(api);
     allod_daemon::daily_backups::schedule::wake(api);
     allod_app::files::wake_cleanup(api);
-    tokio::spawn(allod_company::customers::roster::update(api.clone()));
+    allod_company::customers::indexing::wake(api);
     tokio::spawn(allod_app::books::warm_up(api.clone()));
 }
 

@@ -2,8 +2,7 @@
 //! any release.
 //!
 //! ```text
-//! record: length u32, day u64, offset of the naming field u32, flags u8, [giver], [customer],
-//!         id, fields
+//! record: length u32, day u64, offset of the naming field u32, flags u8, [giver], id, fields
 //! field:  flags and type u8, name, [time u64, source], text, [searched text]
 //! ```
 //!
@@ -36,7 +35,7 @@ pub(super) const DOCUMENT_TEXT: &str = "text";
 pub(super) const MAIL_RECEIVED_AT: &str = "received_at";
 
 /// Fields by which a person would name a record, best first.
-const NAMING_FIELDS: [&str; 7] = [
+pub(super) const NAMING_FIELDS: [&str; 7] = [
     "name",
     "label",
     "title",
@@ -73,7 +72,6 @@ const FLAGS_OFFSET: usize = 16;
 // The flags of a record.
 const IS_LINKED: u8 = 1;
 const HAS_GIVER: u8 = 2;
-const HAS_CUSTOMER: u8 = 4;
 
 // The flags of a field.
 const TYPE_BITS: u8 = 15;
@@ -136,20 +134,12 @@ pub(super) fn encode(record: &ScannedRecord<'_>, detail: Detail, out: &mut Vec<u
 
 /// Appends all that precedes the fields. The length, the day and the offset of the name are zero.
 fn put_header(record: &ScannedRecord<'_>, out: &mut Vec<u8>) {
-    // Only the table of customers needs it, and a company has many more records of other kinds.
-    let customer = if record.kind == "contact" {
-        record.customer
-    } else {
-        None
-    };
-    let flags = flag(record.is_linked, IS_LINKED)
-        | flag(record.giver.is_some(), HAS_GIVER)
-        | flag(customer.is_some(), HAS_CUSTOMER);
+    let flags = flag(record.is_linked, IS_LINKED) | flag(record.giver.is_some(), HAS_GIVER);
 
     out.extend([0; FLAGS_OFFSET]);
     out.push(flags);
-    for id in record.giver.iter().chain(&customer) {
-        out.extend(id.as_bytes());
+    if let Some(giver) = record.giver {
+        out.extend(giver.as_bytes());
     }
     put_text(record.id, out);
 }
@@ -290,15 +280,6 @@ impl<'a> EncodedRecord<'a> {
         giver.copied().map(RelationshipId::from_bytes)
     }
 
-    /// The customer whom a contact is about.
-    pub(super) fn customer(self) -> Option<RelationshipId> {
-        if self.0[FLAGS_OFFSET] & HAS_CUSTOMER == 0 {
-            return None;
-        }
-        let customer = self.after_giver().first_chunk();
-        customer.copied().map(RelationshipId::from_bytes)
-    }
-
     pub(super) fn id(self) -> &'a [u8] {
         take_text(&mut self.after_header()).unwrap_or_default()
     }
@@ -371,13 +352,6 @@ impl<'a> EncodedRecord<'a> {
 
     /// The bytes from the record's id on.
     fn after_header(self) -> &'a [u8] {
-        let customer_bytes = self
-            .customer()
-            .map_or(0, |customer| customer.as_bytes().len());
-        &self.after_giver()[customer_bytes..]
-    }
-
-    fn after_giver(self) -> &'a [u8] {
         let giver_bytes = self.giver().map_or(0, |giver| giver.as_bytes().len());
         &self.0[FLAGS_OFFSET + 1 + giver_bytes..]
     }

@@ -4,7 +4,7 @@
 //! Each task is one short step, and other commands run in between.
 
 use allod_core::{
-    changes::Changes,
+    changes::{Changes, RecordReader},
     failure::Failure,
     system::{System, downcast_answer},
 };
@@ -37,7 +37,9 @@ impl Index {
         changes: &Changes,
         owner: &str,
     ) -> Result<Self, Failure> {
-        let (Some(changes), Some(mut index)) = (changes.take_record_changes(), index) else {
+        let (Some(changes), Some(mut index)) =
+            (changes.take_record_changes(RecordReader::Search), index)
+        else {
             return Self::build(system, owner).await;
         };
 

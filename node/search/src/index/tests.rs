@@ -282,72 +282,6 @@ fn unlinked_records_are_looked_up_by_phrase_words_and_phone() {
 }
 
 #[test]
-fn the_table_finds_own_contacts_and_nothing_that_a_stranger_gave() {
-    let mut index = index_of(&[
-        (
-            "contact/a",
-            &[
-                ("given_name", "Émile"),
-                ("family_name", "Bernard"),
-                ("phone", "06 12 34 56 78"),
-            ],
-        ),
-        (
-            "contact/b",
-            &[
-                ("name", "Anne Bernard"),
-                ("customer_number", "17"),
-                ("city", "Lyon"),
-            ],
-        ),
-        (
-            "contact/given-1",
-            &[("name", "Eve Bernard"), ("customer_number", "17")],
-        ),
-        ("contact/me", &[("name", "Cave Bernard")]),
-    ]);
-    let zoe = RelationshipId::from_bytes([7; 16]);
-    let hers = [("name", "Zoé Bernard"), ("customer_number", "17")];
-    index.upsert(&ScannedRecord {
-        is_linked: true,
-        customer: Some(zoe),
-        ..record("contact/z", &hers)
-    });
-    index.upsert(&ScannedRecord {
-        is_linked: true,
-        customer: Some(zoe),
-        ..record("contact/y", &[("name", "Her son")])
-    });
-    let words = |text: &str| Vec::from_iter(text.split_whitespace().map(str::to_owned));
-
-    let found = |text| {
-        Vec::from_iter(
-            index
-                .search_unlinked_contacts(&words(text), 0, 9)
-                .1
-                .into_iter()
-                .map(|(record, _)| record),
-        )
-    };
-    assert_eq!(
-        [found(""), found("ernard")],
-        [["contact/b", "contact/a"]; 2]
-    );
-    assert_eq!(found("bernard ly"), ["contact/b"]);
-    assert_eq!([found("emile"), found("33612345678")], [["contact/a"]; 2]);
-    assert!(found("yon").is_empty() && found("@").is_empty());
-    assert_eq!(
-        Vec::from_iter(index.search_customers(&words("lyon zoe"))),
-        [(zoe, 0b10)]
-    );
-    assert_eq!(index.contacts_of(&[zoe])[&zoe].0, "contact/z");
-    assert_eq!(
-        index.unlinked_with_numbers(&["17".to_owned()].into()),
-        ["contact/b"]
-    );
-}
-
-#[test]
 fn the_books_are_made_again_only_for_a_change_that_they_show() {
     let paid = [
         ("date", "2026-01-05"),
@@ -560,7 +494,7 @@ fn field(name: &str, value: Value) -> ScannedField<'_> {
     }
 }
 
-fn record<'a>(path: &'a str, fields: &[(&'a str, &str)]) -> ScannedRecord<'a> {
+pub(super) fn record<'a>(path: &'a str, fields: &[(&'a str, &str)]) -> ScannedRecord<'a> {
     let (kind, id) = path.split_once('/').unwrap();
     let fields = fields
         .iter()
