@@ -7,6 +7,7 @@ mod change;
 pub mod clones;
 pub mod company;
 mod large;
+mod lookups;
 
 use std::path::PathBuf;
 

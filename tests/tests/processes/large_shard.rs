@@ -66,6 +66,35 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
         "a start takes {started} reads"
     );
 
+    let table = |query: &[(&str, &str)]| api.get("/v1/customers", query).unwrap();
+    assert_eq!(table(&[("search", "k-00001")])["found"], 100);
+
+    // The roster is filled once. After another start, lists and counts are whole at once.
+    node.stop().unwrap();
+    node.must_start();
+    let first = table(&[("so_far", "true"), ("limit", "500")]);
+    assert_eq!(
+        (&first["found"], &first["partial"]),
+        (&json!(CUSTOMERS), &json!(null))
+    );
+    let numbered = table(&[("so_far", "true"), ("search", &clones::number(2_500))]);
+    assert_eq!(
+        numbered["items"][0]["who"]["customer"],
+        clones::number(2_500)
+    );
+
+    let persons = |page: &serde_json::Value| {
+        Vec::from_iter(items(page).iter().map(|row| row["who"]["person"].clone()))
+    };
+    let by_cursor = table(&[("after", first["next"].as_str().unwrap()), ("limit", "9")]);
+    let by_offset = table(&[("after", "500"), ("limit", "9")]);
+    assert_eq!(persons(&by_cursor), persons(&by_offset));
+    assert_eq!(
+        table(&[("after", "2591"), ("limit", "9")])["next"],
+        json!(null)
+    );
+    assert_eq!(table(&[("search", "k-00001")])["found"], 100);
+
     let key = company.key(&node);
     let mut people = Vec::new();
     let followed = reads(&mut || {

@@ -39,7 +39,8 @@ use crate::bench::customers::{fill, shop::Shop};
 const AT_ONCE: usize = 100;
 /// The rows of these tables are made anew for a clone, or do not last. All deadlines of pairings
 /// would come at once.
-const NOT_COPIED: [Table; 7] = [
+const NOT_COPIED: [Table; 8] = [
+    Table::Roster,
     Table::Petnames,
     Table::Feed,
     Table::Activity,
@@ -192,9 +193,8 @@ fn originals(tx: &Tx<'_>, vault: &Vault, stored: &[Row]) -> Result<Vec<Original>
 
 impl Original {
     fn write_clone(&self, tx: &mut Tx<'_>, vault: &Vault, clone: usize) -> Result<(), StoreFault> {
-        // The last byte of an id names its shard.
         let mut fresh = |mut id: Id| {
-            tx.rng.fill_bytes(&mut id[..15]);
+            tx.rng.fill_bytes(&mut id);
             id
         };
         let id = RelationshipId::from(fresh(self.id.into()));

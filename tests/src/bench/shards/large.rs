@@ -16,6 +16,7 @@ use serde_json::{Value, json};
 use super::{
     clones,
     company::{Company, Spent, gateway_of, read_feed},
+    lookups,
 };
 use crate::{
     bench::{
@@ -63,6 +64,8 @@ pub(super) fn measure(
 
     sizes(company);
     let mut shop = Shop::of(company.join("0"));
+    let api = shop.node.api().within(LONGEST_WORK);
+    lookups::prepare(company, &shop.node, &api, customers - ORIGINALS)?;
     let key = company.key(&shop.node);
     let gateway = gateway_of(&shop.node);
     let listed = gateway.get(&key, &format!("/v1/people?customer={}", clones::number(7)));
@@ -80,7 +83,12 @@ pub(super) fn measure(
         gateway,
         person,
     };
+    let began = Instant::now();
     large.start()?;
+    lookups::measure(&api, customers - ORIGINALS, began)?;
+    let peak = large.shop.peak_mib();
+    say("peak memory after the searches", &format!("{peak:.0} MiB"));
+    large.shop.online(0..large.shop.count())?;
     screens(&mut large.shop, "SHARDS")?;
     large.reads()?;
     large.actions()?;
@@ -267,7 +275,7 @@ impl Large<'_> {
         })?;
         spent.nodes = self.shop.processor_time();
         say_spent("start, spent", spent, 1);
-        self.shop.online(0..self.shop.count())
+        Ok(())
     }
 
     fn reads(&mut self) -> Result<(), String> {
