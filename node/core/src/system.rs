@@ -28,10 +28,6 @@ pub trait System: Send + Sync {
     /// Runs a command of the engine.
     fn run_erased(&self, command: AnyCommand) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>>;
 
-    /// Runs a command that only reads.
-    fn read_erased(&self, command: AnyCommand)
-    -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>>;
-
     /// The engine's clocks.
     fn now(&self) -> Now;
 

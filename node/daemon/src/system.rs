@@ -52,13 +52,6 @@ impl System for NodeSystem {
         Box::pin(self.node.engine.run_erased(command))
     }
 
-    fn read_erased(
-        &self,
-        command: AnyCommand,
-    ) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>> {
-        Box::pin(self.node.engine.run_erased(command))
-    }
-
     fn now(&self) -> Now {
         self.node.clock.now()
     }

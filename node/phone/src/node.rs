@@ -213,13 +213,6 @@ impl System for Node {
         Box::pin(self.request(|reply| Order::Command(command, reply)))
     }
 
-    fn read_erased(
-        &self,
-        command: AnyCommand,
-    ) -> BoxFuture<'_, Result<Answer<AnyOutput>, Failure>> {
-        self.run_erased(command)
-    }
-
     fn now(&self) -> Now {
         driver::now(self.began)
     }

@@ -43,7 +43,7 @@ async fn drain_queue(api: Api) -> Reply<()> {
         let list = ListNumbersToLink {
             limit: LINKS_PER_STEP,
         };
-        let answer = api.system().read_erased(list.into_any()).await?;
+        let answer = api.system().run_erased(list.into_any()).await?;
         let (queued, _): (Vec<(RelationshipId, Option<String>)>, _) = downcast_answer(answer)?;
         if queued.is_empty() {
             return Ok(());

@@ -57,7 +57,7 @@ impl Index {
         while !stale.is_empty() {
             let task = ReloadTask { index, stale };
             (ReloadTask { index, stale }, _) =
-                downcast_answer(system.read_erased(task.into_any()).await?)?;
+                downcast_answer(system.run_erased(task.into_any()).await?)?;
         }
         if index.budgets.is_worth_refilling() {
             drop(index);
@@ -77,7 +77,7 @@ impl Index {
             after: None,
         };
         loop {
-            (fill, _) = downcast_answer(system.read_erased(fill.into_any()).await?)?;
+            (fill, _) = downcast_answer(system.run_erased(fill.into_any()).await?)?;
             if fill.after.is_none() {
                 return Ok(fill.index);
             }
