@@ -43,9 +43,11 @@ async fn build_unless_cached(api: Api) -> Reply<Arc<Books>> {
 /// Brings the index and the books up to date ahead of their next use. A locked node has neither, and
 /// a company builds them only when it needs them.
 pub async fn warm_up(api: Api) {
-    if !api.is_company() {
-        let _ = books(&api).await;
+    if api.is_company() {
+        return;
     }
+
+    let _ = books(&api).await;
     // A crash may have come between removing a record and removing the labels of its fields. Only
     // the index shows which labels are unused.
     let _ = labels::forget_unused(&api, None).await;

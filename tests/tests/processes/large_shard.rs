@@ -67,7 +67,7 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
     );
 
     let table = |query: &[(&str, &str)]| api.get("/v1/customers", query).unwrap();
-    assert_eq!(table(&[("search", "k-00001")])["found"], 100);
+    assert_eq!(table(&[("search", "k00001")])["found"], 100);
 
     // The roster is filled once. After another start, lists and counts are whole at once.
     node.stop().unwrap();
@@ -93,7 +93,7 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
         table(&[("after", "2591"), ("limit", "9")])["next"],
         json!(null)
     );
-    assert_eq!(table(&[("search", "k-00001")])["found"], 100);
+    assert_eq!(table(&[("search", "k00001")])["found"], 100);
 
     let key = company.key(&node);
     let mut people = Vec::new();

@@ -12,7 +12,7 @@ use allod_protocol::{
 };
 use futures::FutureExt;
 
-use super::contacts;
+use super::contacts::{self, Wait};
 use crate::server::{Api, Reply};
 
 /// How many records the engine links in one step, and how many customers it takes off its queue.
@@ -26,8 +26,8 @@ pub async fn renumber(api: &Api, peer: PeerLookup, label: Label) -> Reply<Relati
     Ok(id)
 }
 
-/// Links the records of each customer who has got a number. If this fails, the customer stays in the
-/// queue for the next call.
+/// Links the records of each customer who has got a number. If this fails, or a large company's
+/// contacts are still being read, the customer stays in the queue for the next call.
 pub async fn link_queued(api: &Api) -> Reply<()> {
     if !api.is_company() {
         return Ok(());
@@ -46,6 +46,10 @@ async fn drain_queue(api: Api) -> Reply<()> {
         let answer = api.system().run_erased(list.into_any()).await?;
         let (queued, _): (Vec<(RelationshipId, Option<String>)>, _) = downcast_answer(answer)?;
         if queued.is_empty() {
+            return Ok(());
+        }
+        let so_far = contacts::lock(&api, Wait::ForScreen).await?.filled_so_far();
+        if so_far.is_some() {
             return Ok(());
         }
 

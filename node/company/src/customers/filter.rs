@@ -53,6 +53,13 @@ impl CustomerFilter {
         }
     }
 
+    /// Whether it has a digit, and is too long to be a postcode or a short number by chance.
+    pub fn is_long_number(&self) -> bool {
+        const SIGNS_MIN: usize = 7;
+
+        self.text.len() >= SIGNS_MIN && self.text.contains(|sign: char| sign.is_ascii_digit())
+    }
+
     /// Whether its words are also looked for in lent values.
     pub const fn searches_values(&self) -> bool {
         !self.words.is_empty() && (self.purpose.is_some() || self.is_for_screen)

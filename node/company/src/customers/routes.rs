@@ -67,14 +67,17 @@ struct Connected {
     total: usize,
     /// The cursor, if more of them follow.
     next: Option<String>,
+    /// Whether the company's other contacts may match too.
+    admits_unconnected: bool,
     is_complete: bool,
 }
 
 /// A page's customers who are only in the company's own records.
+#[derive(Default)]
 struct Unconnected {
     contacts: Vec<Contact>,
     total: usize,
-    is_complete: bool,
+    is_partial: bool,
 }
 
 /// Those who have connected come first, and then those who are only in the company's own records.
@@ -101,7 +104,11 @@ async fn customer_table(api: Api, request: ListCustomers) -> Reply<CustomerTable
     };
     let skip = start.skip.saturating_sub(connected.total);
     let room = limit - connected.row_count;
-    let unconnected = search_unconnected(&api, &filter, wait, skip, room).await?;
+    let unconnected = if connected.admits_unconnected {
+        search_unconnected(&api, &filter, wait, skip, room).await?
+    } else {
+        Unconnected::default()
+    };
 
     let has_unconnected = !unconnected.contacts.is_empty();
     let mut items = load_rows(&api, &connected.people, &filter, has_unconnected).await?;
@@ -121,7 +128,7 @@ async fn customer_table(api: Api, request: ListCustomers) -> Reply<CustomerTable
         next: connected.next.or(next_offset),
         found,
         unconnected: unconnected.total,
-        partial: !(is_listed && connected.is_complete && unconnected.is_complete),
+        partial: !(is_listed && connected.is_complete) || unconnected.is_partial,
         purposes: api.step(roster::load_purposes).await?,
     })
 }
@@ -146,6 +153,7 @@ async fn list_connected(
         row_count: page.len(),
         total,
         next,
+        admits_unconnected: filter.purpose.is_none(),
         is_complete: true,
     })
 }
@@ -164,11 +172,11 @@ async fn search_connected(
         row_count: total.saturating_sub(skip).min(limit),
         total,
         next: (skip + limit < total).then(|| (skip + limit).to_string()),
+        admits_unconnected: filter.purpose.is_none() && !matches.is_by_number,
         is_complete: matches.is_complete,
     })
 }
 
-/// None of them lends for a purpose.
 async fn search_unconnected(
     api: &Api,
     filter: &CustomerFilter,
@@ -176,23 +184,15 @@ async fn search_unconnected(
     skip: usize,
     limit: usize,
 ) -> Reply<Unconnected> {
-    if filter.purpose.is_some() {
-        return Ok(Unconnected {
-            contacts: Vec::new(),
-            total: 0,
-            is_complete: true,
-        });
-    }
-
     let index = lock_contacts(api, wait).await?;
-    let is_complete = index.filled_so_far().is_none();
+    let is_partial = index.filled_so_far().is_some();
     let words = filter.words.clone();
     let searching = move || Ok(index.search_unlinked(&words, skip, limit));
     let (total, keys) = api.system().run_blocking(searching).await?;
     Ok(Unconnected {
         contacts: contacts::load(api, &keys).await?,
         total,
-        is_complete,
+        is_partial,
     })
 }
 

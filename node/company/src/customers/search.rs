@@ -45,6 +45,8 @@ pub struct Matches {
     contact_masks: Vec<(u64, u32)>,
     filter: CustomerFilter,
     hasher: RandomState,
+    /// Whether the search is a number or a code that names its customer, so that no words were searched.
+    pub is_by_number: bool,
     /// Whether both indexes were filled.
     pub is_complete: bool,
 }
@@ -53,24 +55,31 @@ impl Matches {
     /// Runs the search of a filter that has words. The roster must be up to date.
     pub async fn find(api: &Api, filter: &CustomerFilter, wait: Wait) -> Reply<Self> {
         let asked = filter.clone();
-        let exact = api.step(move |tx| find_exact(tx, &asked)).await?;
-        let exact = Vec::from_iter(exact.iter().map(|it| (it.order, key_of(it.person.into()))));
+        let mut exact = api.step(move |tx| find_exact(tx, &asked)).await?;
+        exact.sort_unstable();
+        let ranked = Vec::from_iter(exact.iter().map(|it| (it.order, key_of(it.person.into()))));
+        let mut matches = Self {
+            exact: ranked.iter().map(|(_, key)| *key).collect(),
+            is_by_number: !ranked.is_empty() && filter.is_long_number(),
+            ranked,
+            contact_masks: Vec::new(),
+            filter: filter.clone(),
+            hasher: RandomState::new(),
+            is_complete: true,
+        };
+        if matches.is_by_number {
+            return Ok(matches);
+        }
 
         let contacts = lock_contacts(api, wait).await?;
         let has_all_contacts = contacts.filled_so_far().is_none();
         let words = filter.words.clone();
         let searching = move || Ok(contacts.search_customers(&words));
-        let contact_masks = api.system().run_blocking(searching).await?;
+        matches.contact_masks = api.system().run_blocking(searching).await?;
 
         let index = word_index::lock(api, wait).await?;
-        let mut matches = Self {
-            exact: exact.iter().map(|(_, key)| *key).collect(),
-            ranked: exact,
-            contact_masks,
-            filter: filter.clone(),
-            hasher: index.hasher.clone(),
-            is_complete: has_all_contacts && index.is_filled(),
-        };
+        matches.hasher = index.hasher.clone();
+        matches.is_complete = has_all_contacts && index.is_filled();
 
         let query = Query::new(filter, &index.hasher, api.now());
         let searching = move || {
@@ -98,7 +107,7 @@ impl Matches {
         for keys in keys.chunks(CUSTOMERS_PER_STEP) {
             let keys = keys.to_vec();
             let people = api.step(move |tx| find_people(tx, &keys)).await?;
-            if !self.filter.searches_values() {
+            if self.is_by_number || !self.filter.searches_values() {
                 confirmed.extend(people);
                 continue;
             }

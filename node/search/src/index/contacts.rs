@@ -37,6 +37,10 @@ use self::{
 };
 use super::blocks::Blocks;
 
+/// After more changes than this, the index is filled anew, and screens don't wait for it. Each change
+/// rewrites a block, while the fill goes through them in order.
+const STALE_MAX: usize = 2_000;
+
 /// The index. It is empty until [`Self::advance`] fills it.
 #[derive(Default)]
 pub struct ContactIndex {
@@ -65,6 +69,9 @@ impl ContactIndex {
         match changes.take_record_changes(RecordReader::Contacts) {
             Some(changed) => self.stale.extend(changed.into_iter().filter_map(record_of)),
             None => *self = Self::default(),
+        }
+        if self.stale.len() > STALE_MAX {
+            *self = Self::default();
         }
 
         let hasher = self.hasher.clone();

@@ -26,7 +26,8 @@ const STUCK: Duration = Duration::from_secs(10 * 60);
 
 /// The news for the notifications.
 pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
-    items(reader, &reader.call(ShowCustomerNews::new()).await?).await
+    let news = reader.call(ShowCustomerNews::new().so_far(true)).await?;
+    items(reader, &news).await
 }
 
 /// All that waits for the company.
