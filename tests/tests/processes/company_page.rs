@@ -24,22 +24,22 @@ pub fn customer(world: &World, shop: &Node, name: &str, [street, city]: [&str; 2
     person.run(&format!(
         "set 'contact/me/street={street}' contact/me/city={city} contact/me/phone=0639981234"
     ));
-    let before = lenders(shop, city);
+    let before = news(shop)["lending"].clone();
     person.run("lend shop contact/me/street contact/me/city --purpose delivery --yes");
-    until("the address arrives", 20, || lenders(shop, city) > before);
+    until("the address arrives", 20, || {
+        news(shop)["lending"] != before
+    });
     person
 }
 
-/// How many lend this word for deliveries. Only the order of the table is read, so nothing is shown
-/// or counted.
-fn lenders(shop: &Node, word: &str) -> u64 {
-    let path = format!(
-        "/v1/customers/order?purpose=delivery&search={}",
-        word.replace('é', "e")
-    );
-    request(shop, "GET", &path, "").json()["found"]
-        .as_u64()
-        .unwrap()
+/// What customers did last, and how many lend. It shows no value, and so counts no use.
+fn news(shop: &Node) -> Value {
+    request(shop, "GET", "/v1/customers/news", "").json()
+}
+
+/// How many lend this word for deliveries.
+fn lenders(shop: &Node, word: &str) -> usize {
+    names(shop, &format!("--search {word} --purpose delivery")).len()
 }
 
 fn names(shop: &Node, options: &str) -> Vec<String> {
@@ -102,7 +102,9 @@ fn an_open_screen_of_values_follows_a_change_and_gives_them_up_when_they_are_tak
     assert!(refresh(&mut tab, &values).body.contains("Orléans"));
 
     ana.run("set contact/me/city=Lyon");
-    until("Ana's move arrives", 20, || lenders(&shop, "Lyon") == 1);
+    until("Ana's move arrives", 20, || {
+        news(&shop)["deeds"][0]["did"]["deed"] == "changed"
+    });
     assert!(!refresh(&mut tab, &table).body.contains("1 rue Haute"));
     let values = refresh(&mut tab, &values).body;
     assert!(
@@ -116,7 +118,7 @@ fn an_open_screen_of_values_follows_a_change_and_gives_them_up_when_they_are_tak
     );
 
     ana.run("take-back shop --yes");
-    until("it is taken back", 20, || lenders(&shop, "Lyon") == 0);
+    until("it is taken back", 20, || news(&shop)["lending"] == 0);
     assert_eq!(refresh(&mut tab, &values).status, 303);
 }
 
