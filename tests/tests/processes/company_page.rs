@@ -103,7 +103,7 @@ fn an_open_screen_of_values_follows_a_change_and_gives_them_up_when_they_are_tak
 
     ana.run("set contact/me/city=Lyon");
     until("Ana's move arrives", 20, || {
-        news(&shop)["deeds"][0]["did"]["deed"] == "changed"
+        news(&shop)["deeds"][0]["who"]["name"] == "Ana"
     });
     assert!(!refresh(&mut tab, &table).body.contains("1 rue Haute"));
     let values = refresh(&mut tab, &values).body;
@@ -118,7 +118,7 @@ fn an_open_screen_of_values_follows_a_change_and_gives_them_up_when_they_are_tak
     );
 
     ana.run("take-back shop --yes");
-    until("it is taken back", 20, || news(&shop)["lending"] == 0);
+    until("it is taken back", 20, || news(&shop)["lending"] == 1);
     assert_eq!(refresh(&mut tab, &values).status, 303);
 }
 

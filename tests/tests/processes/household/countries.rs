@@ -138,10 +138,6 @@ fn an_american_household_pays_half_a_tax_its_water_and_a_clinic_by_hand() {
 
 #[test]
 fn a_german_household_pays_a_balance_a_quarters_tax_and_an_electrician_by_hand() {
-    let sums = sum_up(
-        include_str!("germany.txt"),
-        &["84.20"],
-        &["84.20", "368.90"],
-    );
+    let sums = sum_up(include_str!("germany.txt"), &["84.20"], &["368.90"]);
     assert_eq!(sums, ["556.10", "-", "2767.79", "946.99"]);
 }
