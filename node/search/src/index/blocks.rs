@@ -222,7 +222,8 @@ mod tests {
                 changes.insert(key, None);
                 if !is_removed {
                     expected.insert(key, (vec![round as u8], text.clone().into_bytes()));
-                    let (head, text) = (vec![round as u8], text.into_bytes().into());
+                    let head = vec![round as u8];
+                    let text = text.into_bytes().into();
                     changes.insert(key, Some(Entry { head, text }));
                 }
             }
