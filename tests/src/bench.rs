@@ -25,10 +25,10 @@ pub mod memory_pair;
 pub mod mirror;
 pub mod node;
 pub mod page;
+pub mod postgres;
 pub mod read;
 pub mod relay;
 pub mod revoke;
-pub mod shards;
 pub mod start;
 pub mod storage_and_traffic;
 pub mod table;
@@ -77,7 +77,7 @@ pub fn run(names: &[String]) -> Result<(), String> {
         let known: Vec<&str> = WORKLOADS.iter().map(|(name, _)| *name).collect();
         return Err(format!(
             "no workload is called {stranger}: there are {}",
-            known.join(", ") + ", and CUSTOMERS, SHARDS, HEALTH, MAIL, RELAY and MAILBOXES alone"
+            known.join(", ") + ", and CUSTOMERS, POSTGRES, HEALTH, MAIL, RELAY and MAILBOXES alone"
         ));
     }
 

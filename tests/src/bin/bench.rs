@@ -17,8 +17,8 @@ fn main() -> ExitCode {
         Some((first, rest)) if first == allod_tests::bench::customers::NAME => {
             allod_tests::bench::customers::run(rest)
         }
-        Some((first, rest)) if first == allod_tests::bench::shards::NAME => {
-            allod_tests::bench::shards::run(rest)
+        Some((first, rest)) if first == allod_tests::bench::postgres::NAME => {
+            allod_tests::bench::postgres::run(rest)
         }
         Some((first, rest)) if first == allod_tests::bench::health::NAME => {
             allod_tests::bench::health::run(rest)

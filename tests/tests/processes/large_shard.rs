@@ -10,7 +10,7 @@ use allod_harness::{binary, eventually, http::Http};
 use allod_protocol::step::store::{Batch, Overlay, Store, View};
 use allod_store::postgres::{PostgresStore, Shard};
 use allod_tests::{
-    bench::shards::{
+    bench::postgres::{
         clones,
         company::{Company, gateway_of, read_feed},
     },

@@ -80,7 +80,7 @@ fn the_app_warns_of_a_shared_domain_and_refuses_a_shared_origin_or_a_browser_tha
     }
     phone.go("about:blank");
     counter.connect(&phone, |_| ());
-    phone.wait_for_text("main", "Taking back needs this browser or a backup");
+    phone.wait_for_text(".decide", "taking back needs this browser or a backup");
 }
 
 #[test]

@@ -101,7 +101,7 @@ pub(super) fn measure(company: &Company) {
         Seconds(engine)
     );
     print(
-        "SHARDS a durable change",
+        "POSTGRES a durable change",
         "",
         &series,
         format_args!("{goal}"),

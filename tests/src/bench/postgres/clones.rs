@@ -1,10 +1,10 @@
-//! Fills a shard by cloning customers who really paired and lent five fields.
+//! Fills a company by cloning customers who really paired and lent five fields.
 //!
 //! A clone has all rows of its original, under fresh ids, routes and hint keys, with a name and a
 //! customer number of its own. The node reads its values like anybody's. No engine exists that
 //! could connect as a clone.
 
-use std::{collections::BTreeMap, time::Duration};
+use std::{collections::BTreeMap, error::Error, pin::pin, time::Duration};
 
 use allod_crypto::{Domain, Padding, Vault, seal_with_prefix};
 use allod_protocol::{
@@ -20,7 +20,7 @@ use allod_protocol::{
     },
     sharing::grant::Grant,
     step::{
-        store::{Batch, Overlay, Row, Store, StoreFault},
+        store::{Batch, Overlay, Row, StoreFault, View},
         table::{Key, Sealing, Table},
         tx::{Tx, open_row},
     },
@@ -31,12 +31,16 @@ use allod_store::{
 };
 use getrandom::SysRng;
 use rand_core::UnwrapErr;
+use tokio::runtime::Builder;
+use tokio_postgres::{NoTls, binary_copy::BinaryCopyInWriter, types::Type};
 
 use super::company::Company;
 use crate::bench::customers::{fill, shop::Shop};
 
-/// Clones in one commit.
-const AT_ONCE: usize = 100;
+const DROP_INDEX: &str = "ALTER TABLE allod_store.sealed DROP CONSTRAINT sealed_pkey";
+const COPY: &str = "COPY allod_store.sealed FROM STDIN (FORMAT binary)";
+const ADD_INDEX: &str =
+    "ALTER TABLE allod_store.sealed ADD PRIMARY KEY (shard, key); ANALYZE allod_store.sealed";
 /// The rows of these tables are made anew for a clone, or do not last. All deadlines of pairings
 /// would come at once.
 const NOT_COPIED: [Table; 8] = [
@@ -69,7 +73,7 @@ pub fn number(clone: usize) -> String {
     format!("K-{clone:07}")
 }
 
-/// Makes shard 0 of a new company, with so many real customers and so many in all.
+/// Makes the store of a new company, with so many real customers and so many in all.
 ///
 /// # Errors
 /// The first pairing or loan that failed.
@@ -88,46 +92,74 @@ pub fn make(company: &Company, real: usize, all: usize) -> Result<(), String> {
         .expect("it is a vault")
         .unlock_unprotected()
         .expect("it has no passphrase");
-    let cloned = clone_all(&mut PostgresStore::new(shard.clone()), &vault, all - real);
+    let stored = PostgresStore::new(shard.clone()).scan(&[], None, usize::MAX);
     shard.release();
-    cloned.map_err(|fault| fault.to_string())
+
+    let runtime = Builder::new_current_thread().enable_all().build();
+    let runtime = runtime.expect("a runtime needs no thread");
+    let stored = stored.map_err(|fault| fault.to_string())?;
+    let cloned = runtime.block_on(clone_all(company, &vault, &stored, all - real));
+    cloned.map_err(|fault| format!("{fault:?}"))
 }
 
-fn clone_all(store: &mut dyn Store, vault: &Vault, count: usize) -> Result<(), StoreFault> {
-    let rows = store.scan(&[], None, usize::MAX)?;
+/// Adds the clones' rows with `COPY`, and builds the index afterwards, which is many times faster
+/// than commits.
+async fn clone_all(
+    company: &Company,
+    vault: &Vault,
+    stored: &[Row],
+    count: usize,
+) -> Result<(), Box<dyn Error>> {
     let mut rng = UnwrapErr(SysRng);
     let now = Now {
         wall: allod_text::time_text::now(),
         running: Duration::ZERO,
     };
-    let originals = originals(&Tx::new(&*store, vault, &mut rng, now), vault, &rows)?;
-
-    // A clone's rows depend on no stored row but the feed's head, so the database is not asked.
     let nothing = MemoryStore::new();
+    let mut all = Batch::new();
     let mut meta = Batch::new();
-    let keep_meta = |key: &[u8], value: &[u8], meta: &mut Batch| {
-        if Table::from_key(key) == Some(Table::Meta) {
-            meta.put(key.to_vec(), value.to_vec());
+    for (key, value) in stored {
+        all.put(key.clone(), value.clone());
+        if is_meta(key) {
+            meta.put(key.clone(), value.clone());
         }
-    };
-    rows.iter()
-        .for_each(|(key, value)| keep_meta(key, value, &mut meta));
-    let mut batch = Batch::new();
+    }
+    let all = Overlay::new(&nothing, &all);
+    let originals = originals(&Tx::new(&all, vault, &mut rng, now), vault, stored)?;
+
+    let (client, connection) = tokio_postgres::connect(&company.postgres.url(), NoTls).await?;
+    tokio::spawn(connection);
+    let forget_meta = "DELETE FROM allod_store.sealed WHERE key = ANY($1)";
+    let meta_keys = Vec::from_iter(meta.writes().map(|(key, _)| key));
+    client.execute(forget_meta, &[&meta_keys]).await?;
+    client.batch_execute(DROP_INDEX).await?;
+    let types = [Type::INT4, Type::BYTEA, Type::BYTEA];
+    let mut copy = pin!(BinaryCopyInWriter::new(client.copy_in(COPY).await?, &types));
 
     for clone in 0..count {
+        // A clone's rows depend on no stored row but the feed's head.
         let below = Overlay::new(&nothing, &meta);
         let mut tx = Tx::new(&below, vault, &mut rng, now);
         originals[clone % originals.len()].write_clone(&mut tx, vault, clone)?;
         let (writes, _) = tx.finish();
-        writes
-            .writes()
-            .for_each(|(key, value)| keep_meta(key, value.unwrap_or_default(), &mut meta));
-        batch.append(writes);
-        if (clone + 1) % AT_ONCE == 0 || clone + 1 == count {
-            store.commit(&std::mem::take(&mut batch))?;
+        for (key, value) in writes.writes() {
+            match value {
+                Some(value) if is_meta(key) => meta.put(key.to_vec(), value.to_vec()),
+                Some(value) => copy.as_mut().write(&[&0, &key, &value]).await?,
+                None => {}
+            }
         }
     }
-    Ok(())
+
+    for (key, value) in meta.writes() {
+        copy.as_mut().write(&[&0, &key, &value]).await?;
+    }
+    copy.finish().await?;
+    Ok(client.batch_execute(ADD_INDEX).await?)
+}
+
+fn is_meta(key: &[u8]) -> bool {
+    Table::from_key(key) == Some(Table::Meta)
 }
 
 fn originals(tx: &Tx<'_>, vault: &Vault, stored: &[Row]) -> Result<Vec<Original>, StoreFault> {
@@ -258,12 +290,11 @@ impl Original {
 
 fn changed(bytes: &[u8], changes: &[(Id, Id)]) -> Vec<u8> {
     let mut bytes = bytes.to_vec();
-    for at in 0..bytes.len().saturating_sub(15) {
-        if let Some((_, new)) = changes
-            .iter()
-            .find(|(old, _)| old[0] == bytes[at] && bytes[at..].starts_with(old))
-        {
-            bytes[at..at + 16].copy_from_slice(new);
+    for (old, new) in changes {
+        let mut from = 0;
+        while let Some(at) = memchr::memmem::find(&bytes[from..], old) {
+            from += at + new.len();
+            bytes[from - new.len()..from].copy_from_slice(new);
         }
     }
     bytes

@@ -3,8 +3,8 @@
 use std::{
     cell::Cell,
     collections::BTreeMap,
-    fs,
-    os::unix::fs::PermissionsExt,
+    fmt, fs,
+    os::unix::fs::{PermissionsExt, symlink},
     path::{Path, PathBuf},
     process::Command,
     sync::Arc,
@@ -16,7 +16,7 @@ use allod_protocol::back_office::mirror::DatabaseUrl;
 use allod_store::postgres::{Database, DatabaseTarget, LeaseTiming, Secret, Shard};
 
 use crate::{
-    bench::node::Dir,
+    bench::{measure::Seconds, node::Dir},
     real::process::{Node, processor_time},
 };
 
@@ -24,7 +24,9 @@ use crate::{
 const SECRET: &str = "the customers of this company are all invented";
 const SETTINGS: &str = "
     ALTER SYSTEM SET shared_preload_libraries = 'pg_stat_statements';
-    ALTER SYSTEM SET shared_buffers = '512MB';
+    ALTER SYSTEM SET shared_buffers = '2GB';
+    ALTER SYSTEM SET max_wal_size = '4GB';
+    ALTER SYSTEM SET maintenance_work_mem = '1GB';
     CREATE EXTENSION pg_stat_statements";
 /// The store's statements that read rows, its commits, and the bytes of WAL that all of them wrote.
 const STATEMENTS: &str = "
@@ -51,6 +53,36 @@ pub struct Spent {
     pub reads: f64,
     pub commits: f64,
     pub wal_bytes: f64,
+}
+
+impl Spent {
+    /// The share of one among so many actions.
+    #[must_use]
+    pub fn each_of(self, count: usize) -> Self {
+        let count = count as f64;
+        Self {
+            elapsed: self.elapsed / count,
+            nodes: self.nodes / count,
+            database: self.database / count,
+            reads: self.reads / count,
+            commits: self.commits / count,
+            wal_bytes: self.wal_bytes / count,
+        }
+    }
+}
+
+impl fmt::Display for Spent {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(
+            f,
+            "node {}, database {}, {:.1} reads, {:.1} commits, WAL {:.1} kB",
+            Seconds(self.nodes),
+            Seconds(self.database),
+            self.reads,
+            self.commits,
+            self.wal_bytes / 1_000.0
+        )
+    }
 }
 
 impl Company {
@@ -95,11 +127,13 @@ impl Company {
 
     /// The secret of a new key that reads the feed and what is lent. The node must run.
     pub fn key(&self, node: &Node) -> String {
+        // A database that was kept has the keys of earlier runs.
+        let name = format!("crm-{}", std::process::id());
         let add = [
             "admin",
             "key",
             "add",
-            "crm",
+            &name,
             "--scope",
             "feed",
             "read:delivery",
@@ -129,14 +163,29 @@ impl Company {
         Shard::new(self.database(), 0, &home, LeaseTiming::default()).expect("the home is new")
     }
 
-    /// Saves the database's files in a new directory. No node may run.
-    pub fn save(&self, to: &Path) {
-        self.copy(&self.postgres.directory().join("data"), to);
+    /// Moves the database's files to this directory, where they stay. If it exists, its database
+    /// takes the place of this one. No node may run.
+    pub fn keep_in(&self, directory: &Path) {
+        let data = self.postgres.directory().join("data");
+        self.postgres.sql("CHECKPOINT");
+        self.postgres.stop();
+        if directory.exists() {
+            fs::remove_dir_all(&data).expect("the directory is ours");
+        } else {
+            Outcome::from_command(Command::new("mv").args([&data, directory]), b"")
+                .expect_success();
+        }
+
+        let directory = directory.canonicalize().expect("it exists");
+        symlink(directory, data).expect("the directory is ours");
+        self.postgres.resume();
     }
 
-    /// Replaces the database by one that was saved.
-    pub fn load(&self, from: &Path) {
-        self.copy(from, &self.postgres.directory().join("data"));
+    /// Whether a store has been made in the database.
+    pub fn has_store(&self) -> bool {
+        self.postgres
+            .sql("SELECT to_regclass('allod_store.sealed') IS NOT NULL")
+            == "t"
     }
 
     /// What the database and the nodes with these process ids spend during some work.
@@ -197,14 +246,6 @@ impl Company {
         let ids = children.split_whitespace().filter_map(|id| id.parse().ok());
         ids.filter_map(|id| Some((id, processor_time(id)?)))
             .collect()
-    }
-
-    fn copy(&self, from: &Path, to: &Path) {
-        self.postgres.sql("CHECKPOINT");
-        self.postgres.stop();
-        let _ = fs::remove_dir_all(to);
-        Outcome::from_command(Command::new("cp").arg("-a").args([from, to]), b"").expect_success();
-        self.postgres.resume();
     }
 
     fn home(&self) -> PathBuf {
