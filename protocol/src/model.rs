@@ -3,6 +3,7 @@
 pub mod address;
 pub mod answer;
 pub mod audit;
+pub mod backoff;
 pub mod checkout;
 pub mod codec;
 pub(crate) mod confusable;

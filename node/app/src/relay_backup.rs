@@ -22,7 +22,9 @@ use allod_core::{
     restore::RENEWS_RELAY_BACKUP,
 };
 use allod_protocol::{
-    model::{codec::Coded, limits::RELAYS_MAX, refusal::Refusal, relay::RelayUrl},
+    model::{
+        backoff::Backoff, codec::Coded, limits::RELAYS_MAX, refusal::Refusal, relay::RelayUrl,
+    },
     peer::relays::ManageRelays,
 };
 use itertools::Itertools;
@@ -37,10 +39,8 @@ use crate::server::{Api, Reply, Routes, rows::SingletonRow};
 
 /// Changes that follow each other within this time share one renewal.
 const DEBOUNCE: Duration = Duration::from_millis(500);
-/// The pause after a failure doubles, starting from this.
-const PAUSE_MIN: Duration = Duration::from_secs(2);
-/// The longest pause after a failure, which is also that between two rounds without one.
-const PAUSE_MAX: Duration = Duration::from_secs(3_600);
+/// The pause after a failure. The longest is also that between two rounds without one.
+const PAUSE: Backoff = Backoff::new(Duration::from_secs(4), Duration::from_hours(1));
 /// The states of single relays, of which the first that any has is shown.
 const WORST_FIRST: [RelayBackupState; 6] = [
     RelayBackupState::Superseded,
@@ -317,7 +317,7 @@ pub fn check_again(api: &Api) {
 pub async fn renew_forever(api: Api) {
     let mut changes = api.event_buffer().changes.subscribe_own_data();
     let work = api.state::<RenewalState>();
-    let mut backoff = PAUSE_MIN;
+    let mut backoff = Duration::ZERO;
     let renewing = async {
         while !api.is_company() {
             let guard = work.lock.lock().await;
@@ -325,10 +325,10 @@ pub async fn renew_forever(api: Api) {
             drop(guard);
 
             let mut wait = if outcome.is_ok() {
-                backoff = PAUSE_MIN;
-                PAUSE_MAX
+                backoff = Duration::ZERO;
+                PAUSE.max
             } else {
-                backoff = (2 * backoff).min(PAUSE_MAX);
+                backoff = PAUSE.next(backoff);
                 backoff
             };
             let paced_for = work.throttled_for(api.now());

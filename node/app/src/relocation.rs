@@ -30,6 +30,7 @@ use allod_core::{
 use allod_platform::rng;
 use allod_protocol::{
     model::{
+        backoff::Backoff,
         codec::Coded,
         refusal::Refusal,
         relay::{NamedBy, Proxy, RelayAccess, RelayUrl},
@@ -54,8 +55,8 @@ const LOOK_EVERY_MAX: Duration = Duration::from_secs(10);
 const FAREWELL: Duration = Duration::from_secs(2);
 /// How many peers are asked for a relay to propose.
 const PEERS_SCANNED_MAX: usize = 64;
-/// The longest pause between two attempts to cancel an abandoned move.
-const ABANDONED_PAUSE_MAX: Duration = Duration::from_secs(600);
+/// The pause between two attempts to cancel an abandoned move.
+const ABANDONED_PAUSE: Backoff = Backoff::new(LOOK_EVERY_MIN, Duration::from_mins(10));
 /// The id of `NodeRefusal::RelocationUndecided`.
 const UNDECIDED: &str = "node-relocation-undecided";
 
@@ -354,7 +355,7 @@ async fn put_cancelled_mark(api: &Api, relay: &RelayUrl, key: &MarkKey) -> Reply
 async fn cancel_abandoned_forever(api: &Api) {
     let progress = api.state::<Progress>();
     let mut changes = api.event_buffer().changes.subscribe_own_data();
-    let mut pause = LOOK_EVERY_MIN;
+    let mut pause = ABANDONED_PAUSE.first;
     loop {
         // A locked node can't read its row, and is woken when it is unlocked.
         let Ok(Abandoned(moves)) = api.load_row().await else {
@@ -363,7 +364,7 @@ async fn cancel_abandoned_forever(api: &Api) {
         };
         if moves.is_empty() {
             progress.abandoned.notified().await;
-            pause = LOOK_EVERY_MIN;
+            pause = ABANDONED_PAUSE.first;
             continue;
         }
 
@@ -375,7 +376,7 @@ async fn cancel_abandoned_forever(api: &Api) {
             }
         }
         api.system().sleep(pause).await;
-        pause = (2 * pause).min(ABANDONED_PAUSE_MAX);
+        pause = ABANDONED_PAUSE.next(pause);
     }
 }
 

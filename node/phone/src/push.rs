@@ -23,7 +23,10 @@ use allod_core::{
 use allod_messages::{Lang, Messages};
 use allod_page::framework::{Notifications, Permission};
 use allod_protocol::{
-    model::relay::{MailboxName, RelayAccess, RelayUrl},
+    model::{
+        backoff::Backoff,
+        relay::{MailboxName, RelayAccess, RelayUrl},
+    },
     operations::push::{IsNews, ListPushMailboxes, PushMailbox},
     step::command::WatchEvent,
 };
@@ -36,9 +39,8 @@ use crate::{browser, home::Home};
 
 /// Lets a burst of commits end, and a new mailbox be opened at its relay.
 const DEBOUNCE: Duration = Duration::from_millis(500);
-/// The pause after a failure doubles from the first to the second, which is also the usual one.
-const PAUSE_MIN: Duration = Duration::from_secs(2);
-const PAUSE_MAX: Duration = Duration::from_secs(900);
+/// The pause after a failure. The longest is also the usual one.
+const PAUSE: Backoff = Backoff::new(Duration::from_secs(4), Duration::from_mins(15));
 /// A browser that can't reach its push service never answers.
 const SUBSCRIBE_WITHIN: Duration = Duration::from_secs(15);
 
@@ -156,15 +158,15 @@ fn messages() -> &'static Messages {
 impl Push {
     async fn follow_forever(&self) {
         let mut changes = self.api.event_buffer().changes.subscribe_deliveries();
-        let mut pause = PAUSE_MIN;
+        let mut pause = Duration::ZERO;
         loop {
             self.api.system().sleep(DEBOUNCE).await;
             changes.mark_unchanged();
             let wait = if state() != Notifications::On || self.update().await {
-                pause = PAUSE_MIN;
-                PAUSE_MAX
+                pause = Duration::ZERO;
+                PAUSE.max
             } else {
-                pause = (2 * pause).min(PAUSE_MAX);
+                pause = PAUSE.next(pause);
                 pause
             };
 

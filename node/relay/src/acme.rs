@@ -21,6 +21,7 @@ use allod_core::{
     http_client::host_of,
 };
 use allod_platform::{home::replace_file, locked};
+use allod_protocol::model::backoff::Backoff;
 use rustls::{ServerConfig, server::Acceptor};
 use tokio::{net::TcpStream, time::sleep};
 use tokio_rustls::LazyConfigAcceptor;
@@ -37,9 +38,8 @@ pub const LETS_ENCRYPT: &str = "https://acme-v02.api.letsencrypt.org/directory";
 const PROBLEM_FILE: &str = "certificate-problem.txt";
 /// Begins the first line of a certificate's file, which names the directory that it came from.
 const ORIGIN_LINE: &str = "Ordered at ";
-/// The pause after a first failure, which then doubles. Let's Encrypt allows five failures an hour.
-const RETRY_MIN: Duration = Duration::from_secs(5 * 60);
-const RETRY_MAX: Duration = Duration::from_secs(6 * 3_600);
+/// The pause after a failure. Let's Encrypt allows five failures an hour.
+const RETRY: Backoff = Backoff::new(Duration::from_mins(5), Duration::from_hours(6));
 /// The wall clock may jump, so it is read at least this often.
 const SLEEP_MAX: Duration = Duration::from_secs(3_600);
 
@@ -183,7 +183,7 @@ impl ManagedCertificate {
 
     /// Orders a certificate whenever one is due, until it is dropped.
     pub(crate) async fn keep_valid(self: Arc<Self>) {
-        let mut retry = RETRY_MIN;
+        let mut retry = RETRY.first;
         let mut advice = Advice::new(&self.directory);
         // The file's text for the certificate in use, until it is saved.
         let mut unsaved: Option<Zeroizing<Vec<u8>>> = None;
@@ -194,7 +194,7 @@ impl ManagedCertificate {
                 .min(self.until_advised(&mut advice).await);
             if !wait.is_zero() {
                 let pause = if unsaved.is_some() {
-                    RETRY_MIN
+                    RETRY.first
                 } else {
                     SLEEP_MAX
                 };
@@ -208,11 +208,11 @@ impl ManagedCertificate {
                 unsaved.take_if(|text| self.save(text));
                 self.report(&error);
                 sleep(retry).await;
-                retry = RETRY_MAX.min(retry * 2);
+                retry = RETRY.next(retry);
             } else {
                 tracing::info!("the relay has a new certificate");
                 advice.forget();
-                retry = RETRY_MIN;
+                retry = RETRY.first;
             }
         }
     }

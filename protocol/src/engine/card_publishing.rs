@@ -19,6 +19,7 @@ use crate::{
     exchanges::check_ins::cards::Issuer,
     link::post_scheduler::{POST_DELAY, PostOutcome},
     model::{
+        backoff::Backoff,
         codec::Coded,
         id::{InvitationId, OutboundId},
         relay::RelayUrl,
@@ -40,8 +41,9 @@ use crate::{
 
 /// The time between two rounds in which nothing has changed or failed.
 const ROUND_EVERY: Duration = Duration::from_secs(3_600);
-/// The longest wait after a round that a relay did not take. The waits double from [`POST_DELAY`].
-const RETRY_DELAY_MAX: Duration = Duration::from_secs(300);
+/// The waits after a round that a relay did not take, and after such a withdrawal.
+const ROUND_RETRY: Backoff = Backoff::new(POST_DELAY, Duration::from_mins(5));
+const WITHDRAWAL_RETRY: Backoff = Backoff::new(POST_DELAY, ROUND_EVERY);
 
 /// The rounds of this run.
 #[derive(Default)]
@@ -231,9 +233,9 @@ impl EngineState {
     ) -> StoreResult<()> {
         let publisher = &mut self.card_publisher;
         let wait = if outcome == PostOutcome::Failed {
-            let wait = POST_DELAY * (1 << publisher.failed_withdrawals.min(10));
+            let wait = WITHDRAWAL_RETRY.wait(publisher.failed_withdrawals);
             publisher.failed_withdrawals += 1;
-            wait.min(ROUND_EVERY)
+            wait
         } else {
             lost_cards::mark_withdrawn(tx, relay)?;
             Duration::ZERO
@@ -287,7 +289,7 @@ impl EngineState {
 
         let wait = if round.has_failed {
             publisher.failures += 1;
-            (POST_DELAY * (1 << publisher.failures.min(8)) / 2).min(RETRY_DELAY_MAX)
+            ROUND_RETRY.wait(publisher.failures - 1)
         } else {
             publisher.failures = 0;
             Prekeys::load(tx)?.mark_replaced(tx, &round.superseded);

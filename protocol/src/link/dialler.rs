@@ -19,14 +19,14 @@ use rand_core::CryptoRng;
 
 use crate::{
     model::{
+        backoff::Backoff,
         id::{OutboundId, RelationshipId},
         time::{Now, Timestamp},
     },
     step::command::NodeKind,
 };
 
-const BACKOFF_MIN: Duration = Duration::from_secs(1);
-const BACKOFF_MAX: Duration = Duration::from_secs(300);
+const BACKOFF: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_mins(5));
 /// The wait between dials, without jitter, while the end of a grant or relationship is undelivered.
 const URGENT_BACKOFF: Duration = Duration::from_secs(20);
 /// How many failed dials are followed by that shorter wait.
@@ -209,7 +209,7 @@ impl Dialler {
         self.next_turn = match (starts_round, ends_round) {
             // The whole list fits in memory, so it need not be read again.
             (true, true) => None,
-            (false, true) => Some(running + BACKOFF_MAX),
+            (false, true) => Some(running + BACKOFF.max),
             (_, false) => Some(running + TURN_EVERY),
         };
         if ends_round {
@@ -596,24 +596,16 @@ impl Contact {
         self.brief_connections = 0;
         if self
             .next_dial
-            .is_some_and(|next| next > running + BACKOFF_MIN)
+            .is_some_and(|next| next > running + BACKOFF.first)
         {
             self.next_dial = Some(at);
         }
     }
 }
 
-/// The longest wait after so many failures.
-fn backoff_interval(failures: u32) -> Duration {
-    // 2^9 seconds already exceed `BACKOFF_MAX`, and the cap keeps the shift from overflowing.
-    BACKOFF_MIN
-        .saturating_mul(1 << failures.min(9))
-        .min(BACKOFF_MAX)
-}
-
 /// The wait after so many failures, with jitter between half and all of the interval.
 fn backoff(failures: u32, rng: &mut dyn CryptoRng) -> Duration {
-    let interval = backoff_interval(failures);
+    let interval = BACKOFF.wait(failures);
     let mut random = [0; 2];
     rng.fill_bytes(&mut random);
     let fraction = f64::from(u16::from_le_bytes(random)) / f64::from(u16::MAX);
@@ -748,13 +740,16 @@ pub(super) mod tests {
             now += wait;
             wait = fails(&mut dialler, now);
         }
-        assert!(wait >= BACKOFF_MAX / 2);
+        assert!(wait >= BACKOFF.max / 2);
 
-        now += BACKOFF_MIN;
+        now += BACKOFF.first;
         dialler.dial_now(peer, now);
         for _ in 0..12 {
             let wait = fails(&mut dialler, now);
-            assert!((BACKOFF_MIN / 2..=BACKOFF_MIN).contains(&wait), "{wait:?}");
+            assert!(
+                (BACKOFF.first / 2..=BACKOFF.first).contains(&wait),
+                "{wait:?}"
+            );
             dialler.dial_now(peer, now);
             now += wait;
         }
@@ -777,7 +772,7 @@ pub(super) mod tests {
         }
         assert_eq!(
             (
-                dialler.take_due(BACKOFF_MIN),
+                dialler.take_due(BACKOFF.first),
                 dialler.address_turn(peer) % 2
             ),
             (None, 1)
@@ -786,7 +781,7 @@ pub(super) mod tests {
         dialler.reset_all_backoffs(now.running, &mut rng);
         assert_eq!(
             (
-                dialler.take_due(BACKOFF_MIN),
+                dialler.take_due(BACKOFF.first),
                 dialler.address_turn(peer) % 2
             ),
             (Some(peer), 0)

@@ -10,7 +10,7 @@
 use std::{collections::VecDeque, time::Duration};
 
 use crate::{
-    model::{id::RelationshipId, local_network::LocalListener, time::Timestamp},
+    model::{backoff::Backoff, id::RelationshipId, local_network::LocalListener, time::Timestamp},
     wire::announcement::{Announcement, AnnouncementKey},
 };
 
@@ -20,8 +20,7 @@ const SOUGHT_MAX: usize = 64;
 const FOUND_MAX: usize = 4;
 /// The dials of one listener in a row. The second hello uses the restore keys.
 const DIALS_PER_LISTENER: u8 = 2;
-const PAUSE_MIN: Duration = Duration::from_secs(5);
-const PAUSE_MAX: Duration = Duration::from_secs(240);
+const PAUSE: Backoff = Backoff::new(Duration::from_secs(5), Duration::from_mins(4));
 /// The longest pause while a revocation waits. It is the dialler's wait in that case.
 const URGENT_PAUSE_MAX: Duration = Duration::from_secs(20);
 
@@ -75,7 +74,7 @@ impl Discovery {
         }
 
         self.browsed_at = Some(running);
-        self.pause = (self.pause * 2).clamp(PAUSE_MIN, PAUSE_MAX);
+        self.pause = PAUSE.next(self.pause);
         true
     }
 
@@ -129,7 +128,7 @@ impl Discovery {
             // Peers only take turns here, which is no reason to browse more often.
             self.sought.pop_front();
         } else {
-            self.pause = self.pause.min(PAUSE_MIN);
+            self.pause = self.pause.min(PAUSE.first);
         }
 
         self.sought.push_back(SoughtPeer {

@@ -14,6 +14,7 @@ use std::{
 use crate::{
     link::shares::{self, Shares},
     model::{
+        backoff::Backoff,
         id::{LogId, OutboundId, RelationshipId},
         time::Timestamp,
     },
@@ -22,8 +23,8 @@ use crate::{
 
 /// How long a peer is without a session, or without a post, before the next post.
 pub(crate) const POST_DELAY: Duration = Duration::from_secs(5);
-/// The longest wait after failures, which double from [`POST_DELAY`].
-const RETRY_DELAY_MAX: Duration = Duration::from_secs(900);
+/// The wait for a peer's next check. It is half of [`POST_DELAY`] after a post that was stored.
+const CHECK_DELAY: Backoff = Backoff::new(Duration::from_millis(2_500), Duration::from_mins(15));
 /// Posts in flight to all peers. Each may have most of a megabyte.
 const IN_FLIGHT_MAX: usize = 8;
 
@@ -170,8 +171,7 @@ impl PostScheduler {
             plan.is_in_flight = false;
             plan.failures = failures;
         });
-        let backoff = (POST_DELAY * (1 << failures.min(9)) / 2).min(RETRY_DELAY_MAX);
-        self.schedule(flight.peer, running + backoff);
+        self.schedule(flight.peer, running + CHECK_DELAY.wait(failures));
         Some((flight, failures))
     }
 

@@ -16,6 +16,7 @@ pub use crate::step::answer::{DomainState as State, DomainView as Standing};
 use crate::{
     model::{
         address::{is_domain, parse_domain, parse_multiaddr, to_multiaddr},
+        backoff::Backoff,
         codec::Coded,
         id::RelationshipId,
         limits::{ADDRESS_MAX_BYTES, ADDRESSES_MAX, RELAYS_MAX},
@@ -334,8 +335,8 @@ impl DomainChecks {
     /// Records a check that proved nothing, and schedules the next one with exponential backoff,
     /// after `longest` at most.
     fn record_failure(&mut self, longest: Duration, now: Timestamp) {
-        let backoff = FIRST_RETRY * (1 << self.failures.min(16));
-        self.next_check_at = now.after(backoff.min(longest));
+        let backoff = Backoff::new(FIRST_RETRY, longest);
+        self.next_check_at = now.after(backoff.wait(self.failures.into()));
         self.failures = self.failures.saturating_add(1);
     }
 }

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     model::{
+        backoff::Backoff,
         codec::Coded,
         id::RelationshipId,
         limits::{FORMER_KEYS_RETENTION, RESTORE_KEY_POLL_MAX, RESTORE_KEYS_MAX},
@@ -333,8 +334,8 @@ impl Task for RecordKeyCheck {
         // The longest wait lies between half of the maximum and all of it.
         let jitter = RESTORE_KEY_POLL_MAX * u32::from(random) / 512;
         let longest = RESTORE_KEY_POLL_MAX / 2 + jitter;
-        let backoff = FIRST_WAIT * (1 << row.check_count.min(8));
-        row.next_check_at = now.after(backoff.min(longest));
+        let backoff = Backoff::new(FIRST_WAIT, longest);
+        row.next_check_at = now.after(backoff.wait(row.check_count.into()));
         row.check_count = row.check_count.saturating_add(1);
         tx.put(&RestoreCheckRow::key(peer.id), &row);
         Ok(())

@@ -28,6 +28,7 @@ use allod_protocol::{
         feed::Cursor,
         systems::{EndWebhook, ListDueWebhooks, ListQuoteRequestWebhooks, Webhook, WebhookTarget},
     },
+    model::backoff::Backoff,
     step::command::EventKind,
 };
 use allod_text::time_text::{format_sortable, now};
@@ -47,11 +48,9 @@ const URL_MAX_BYTES: usize = 2_048;
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(15);
 /// The pause after a notification that was answered. Changes within it share the next one.
 const DELIVERY_PAUSE: Duration = Duration::from_secs(1);
-/// The pause after the first failure. It doubles with each further one.
-const RETRY_FIRST: Duration = Duration::from_secs(2);
-/// The longest pause. It is shorter than the standard's, since people wait for their purges
-/// meanwhile.
-const RETRY_MAX: Duration = Duration::from_secs(3_600);
+/// The pause after a failure. The longest is shorter than the standard's, since people wait for their
+/// purges meanwhile.
+const RETRY: Backoff = Backoff::new(Duration::from_secs(2), Duration::from_hours(1));
 /// The systems are read at most this often, however fast the feed moves.
 const POLL_PAUSE: Duration = Duration::from_millis(100);
 /// How often a locked node is looked at again.
@@ -242,10 +241,10 @@ impl Delivery {
             self.failures = 0;
             DELIVERY_PAUSE
         } else {
-            let pause = RETRY_FIRST
-                .saturating_mul(2u32.saturating_pow(self.failures))
+            let pause = RETRY
+                .wait(self.failures)
                 .max(result.retry_after)
-                .min(RETRY_MAX);
+                .min(RETRY.max);
             self.failures = self.failures.saturating_add(1);
             // Up to a quarter more keeps the retries of many nodes apart.
             pause + pause * u32::from(random_bytes::<1>()[0]) / 1_024
@@ -275,7 +274,7 @@ impl Dispatcher {
             pending_keys.contains(key) || delivery.not_before.is_none_or(is_in_future)
         });
 
-        let mut wake_at = Instant::now() + RETRY_MAX;
+        let mut wake_at = Instant::now() + RETRY.max;
         for (target, news) in pending {
             let key = (target.webhook.id(), news.event_type());
             let delivery = self.deliveries.entry(key).or_insert_with(Delivery::new);

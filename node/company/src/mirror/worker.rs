@@ -27,7 +27,7 @@ use allod_protocol::{
         mirror::{ConfirmMirrored, FilterUnlisted, Progress, ReadMirror, RefillMirror},
         systems::EXCEPTIONS_MAX,
     },
-    model::{id::RelationshipId, refusal::Code},
+    model::{backoff::Backoff, id::RelationshipId, refusal::Code},
 };
 use allod_store::postgres::{DatabaseTarget, Fault};
 use futures::FutureExt;
@@ -46,8 +46,7 @@ use super::{
 const HEARTBEAT_INTERVAL: Duration = Duration::from_secs(60);
 /// The pause before locked rows are tried again, and the first pause after a fault.
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
-/// The pause after a fault doubles up to this.
-const RETRY_MAX: Duration = Duration::from_secs(15);
+const FAULT_PAUSE: Backoff = Backoff::new(RETRY_PAUSE, Duration::from_secs(15));
 /// The time that one round of retries may keep the others waiting.
 const RETRY_ROUND_MAX: Duration = Duration::from_millis(250);
 /// The people whom one step checks against the feed, when a database is filled again.
@@ -145,7 +144,7 @@ async fn follow_with_retries(node: &Node, health: &Health) {
             Err(StopReason::Database(fault)) => {
                 let was_down = health.mark_down(fault);
                 pause = if was_down {
-                    (pause * 2).min(RETRY_MAX)
+                    FAULT_PAUSE.next(pause)
                 } else {
                     RETRY_PAUSE
                 };

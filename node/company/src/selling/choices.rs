@@ -13,7 +13,7 @@ use allod_core::relay::{
 };
 use allod_protocol::{
     exchanges::offers::ListChoiceMailboxes,
-    model::{limits::CHOICE_BYTES, relay::MailboxSecret},
+    model::{backoff::Backoff, limits::CHOICE_BYTES, relay::MailboxSecret},
     step::command::{ChoiceStatus, TakeChoice},
 };
 use tokio::{
@@ -23,10 +23,8 @@ use tokio::{
 
 use crate::selling::outbox::{MailboxCheck, Outbox, POLL_INTERVAL};
 
-/// The pause after a first failure, of the relay or of a connection. For the relay it doubles up to
-/// [`RETRY_MAX`].
-const RETRY_FIRST: Duration = Duration::from_secs(1);
-const RETRY_MAX: Duration = Duration::from_secs(20);
+/// The pause after a failure of the relay. After that of a connection, it does not grow.
+const RETRY: Backoff = Backoff::new(Duration::from_secs(1), Duration::from_secs(20));
 /// A choice is tried for as long as a relay keeps it.
 const CHOICE_LIFETIME: Duration = Duration::from_secs(3_600);
 /// The most choices of one relay that wait for a connection. A further one displaces the oldest.
@@ -74,7 +72,7 @@ async fn read_mailbox_forever(
     arrivals: mpsc::Sender<Vec<u8>>,
 ) {
     let outbox = api.state::<Outbox>();
-    let mut pause = RETRY_FIRST;
+    let mut pause = RETRY.first;
     let mut check = MailboxCheck::UnlessOpen;
     let mut after = None;
     loop {
@@ -89,9 +87,9 @@ async fn read_mailbox_forever(
 
         let worked_for_a_while = started_at.elapsed() > POLL_INTERVAL;
         pause = if worked_for_a_while {
-            RETRY_FIRST
+            RETRY.first
         } else {
-            (pause * 2).min(RETRY_MAX)
+            RETRY.next(pause)
         };
         check = MailboxCheck::Always;
         sleep(pause / 2).await;
@@ -186,7 +184,7 @@ fn schedule_retry(pending: &mut VecDeque<PendingChoice>, mut choice: PendingChoi
     let pause = choice
         .arrived_at
         .elapsed()
-        .clamp(RETRY_FIRST, POLL_INTERVAL);
+        .clamp(RETRY.first, POLL_INTERVAL);
     choice.retry_at = Instant::now() + pause;
 
     let index = pending.partition_point(|other| other.arrived_at < choice.arrived_at);

@@ -24,7 +24,10 @@ use allod_protocol::{
         ListChoiceMailboxes, ListPostings, ListPostingsOf, PostAgain, Posting, RecordPostResult,
         Target,
     },
-    model::relay::{Board, BoardKind, MailboxSecret, NamedBy, OfferId, RelayAccess, RelayUrl},
+    model::{
+        backoff::Backoff,
+        relay::{Board, BoardKind, MailboxSecret, NamedBy, OfferId, RelayAccess, RelayUrl},
+    },
 };
 use futures::{StreamExt, stream};
 use tokio::{
@@ -34,11 +37,9 @@ use tokio::{
 
 /// How often the engine is polled although nothing happened. A new domain is noticed this way.
 pub const POLL_INTERVAL: Duration = Duration::from_secs(60);
-/// The pause after a first failure. It doubles with each further one.
-const RETRY_FIRST: Duration = Duration::from_secs(2);
-/// The longest pause for a silent relay of our own, and for any other error.
-const RETRY_OWN_RELAY_MAX: Duration = Duration::from_secs(30);
-const RETRY_MAX: Duration = Duration::from_secs(900);
+/// The pauses for a silent relay of our own, and for any other error.
+const RETRY_OWN_RELAY: Backoff = Backoff::new(Duration::from_secs(2), Duration::from_secs(30));
+const RETRY: Backoff = Backoff::new(Duration::from_secs(2), Duration::from_mins(15));
 /// All is posted again this often, in case a relay went back to a backup that has our mailbox.
 const REPOST_INTERVAL: Duration = Duration::from_secs(86_400);
 /// The relays that are called at once. Each call takes a thread.
@@ -108,13 +109,13 @@ impl Outbox {
             .copied()
     }
 
-    /// Records a failure, and doubles the pause before the next try up to `pause_max`.
-    fn back_off(&self, key: (RelayUrl, Option<OfferId>), id: &'static str, pause_max: Duration) {
+    /// Records a failure, and doubles the pause before the next try.
+    fn back_off(&self, key: (RelayUrl, Option<OfferId>), id: &'static str, backoff: Backoff) {
         let mut retries = locked(&self.retries);
         let now = Instant::now();
         let pause = retries
             .remove(&key)
-            .map_or(RETRY_FIRST, |last| (last.pause * 2).min(pause_max));
+            .map_or(backoff.first, |last| backoff.next(last.pause));
         if retries.len() >= RETRIES_MAX {
             retries.retain(|_, retry| retry.retry_at > now);
         }
@@ -240,7 +241,7 @@ impl Outbox {
                     .await
             {
                 let error_id = error.to_failure(relay).id;
-                self.back_off((relay.clone(), None), error_id, RETRY_OWN_RELAY_MAX);
+                self.back_off((relay.clone(), None), error_id, RETRY_OWN_RELAY);
                 break;
             }
 
@@ -287,13 +288,13 @@ impl Outbox {
         // A refusal delays only this offer, and any other error the whole relay.
         let refused_offer = matches!(error, RelayError::Refused { .. }).then_some(offer);
         let is_own_relay = posting.relay.named_by != NamedBy::Others;
-        let pause_max = if refused_offer.is_none() && is_own_relay {
-            RETRY_OWN_RELAY_MAX
+        let backoff = if refused_offer.is_none() && is_own_relay {
+            RETRY_OWN_RELAY
         } else {
-            RETRY_MAX
+            RETRY
         };
         let error_id = error.to_failure(&relay).id;
-        self.back_off((relay, refused_offer), error_id, pause_max);
+        self.back_off((relay, refused_offer), error_id, backoff);
         None
     }
 

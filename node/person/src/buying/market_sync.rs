@@ -27,6 +27,7 @@ use allod_protocol::{
         ChoicePost, ListRelayWork, MailboxState, QuoteRequestMailbox, RelayReport, StoreQuotes,
     },
     model::{
+        backoff::Backoff,
         refusal::Code,
         relay::{QuoteRequestId, RelayAccess, RelayUrl},
         time::Timestamp,
@@ -47,15 +48,9 @@ use super::boards::BoardCache;
 /// Quotes wait in their mailbox, so there is no hurry.
 const READ_INTERVAL: Duration = Duration::from_secs(3_600);
 /// The delay before retrying a relay that gave no answer.
-const UNREACHABLE_BACKOFF: Backoff = Backoff {
-    min: Duration::from_secs(2),
-    max: Duration::from_secs(600),
-};
+const UNREACHABLE_BACKOFF: Backoff = Backoff::new(Duration::from_secs(2), Duration::from_mins(10));
 /// The delay before retrying a relay that refused.
-const REFUSED_BACKOFF: Backoff = Backoff {
-    min: Duration::from_secs(60),
-    max: READ_INTERVAL,
-};
+const REFUSED_BACKOFF: Backoff = Backoff::new(Duration::from_mins(1), READ_INTERVAL);
 /// Timers pause while the computer sleeps, so no wait is longer than this.
 const SLEEP_MAX: Duration = Duration::from_secs(600);
 /// The delay after the engine was too busy to answer.
@@ -69,12 +64,6 @@ const JOB_EVENTS: [EventKind; 4] = [
     EventKind::ChoiceLent,
     EventKind::ChoiceFailed,
 ];
-
-/// The bounds of a delay that doubles with each failure.
-struct Backoff {
-    min: Duration,
-    max: Duration,
-}
 
 /// One piece of work at a relay.
 enum Job {
@@ -208,7 +197,7 @@ impl JobSchedule {
                 } else {
                     UNREACHABLE_BACKOFF
                 };
-                (previous_backoff * 2).clamp(backoff.min, backoff.max)
+                backoff.next(previous_backoff)
             }
             // Only reading is repeated after it has succeeded.
             None if key.kind == JobKind::Read => READ_INTERVAL,

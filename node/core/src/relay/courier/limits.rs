@@ -4,6 +4,7 @@
 use std::time::Duration;
 
 use allod_platform::bucket::Rate;
+use allod_protocol::model::backoff::Backoff;
 
 /// How long direct addresses are tried alone.
 pub const HEAD_START: Duration = Duration::from_secs(2);
@@ -89,6 +90,8 @@ pub const READS_RATE: Rate = Rate {
 pub const PAUSE_MIN: Duration = Duration::from_secs(1);
 /// The longest pause before a lost relay is asked again.
 pub const PAUSE_MAX: Duration = Duration::from_secs(16);
+/// The pause after a read that has failed.
+pub const READ_RETRY: Backoff = Backoff::new(PAUSE_MIN, PAUSE_MAX);
 /// A waiting read is interrupted for new mailboxes at most this often, since each time costs a new
 /// connection.
 pub const INTERRUPT_INTERVAL: Duration = Duration::from_millis(250);

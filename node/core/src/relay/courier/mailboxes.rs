@@ -24,8 +24,8 @@ use allod_protocol::{
 
 use super::{
     limits::{
-        CALLS_RATE, INTERRUPT_INTERVAL, MAILBOX_CLOSE_DELAY, PAUSE_AFTER_REFUSED_OPEN, PAUSE_MAX,
-        PAUSE_MIN, READS_RATE, REOPEN_AFTER, SILENCE_MAX, STRAYS_RATE,
+        CALLS_RATE, INTERRUPT_INTERVAL, MAILBOX_CLOSE_DELAY, PAUSE_AFTER_REFUSED_OPEN, PAUSE_MIN,
+        READ_RETRY, READS_RATE, REOPEN_AFTER, SILENCE_MAX, STRAYS_RATE,
     },
     messages::{Call, MailboxPair, Output},
     openings::OpeningChores,
@@ -814,7 +814,7 @@ impl RelayState {
         let Some(doublings) = self.failures.checked_sub(2) else {
             return Ok(());
         };
-        self.read_at = now + PAUSE_MAX.min(PAUSE_MIN * (1 << doublings.min(8)));
+        self.read_at = now + READ_RETRY.wait(doublings);
         Err(RelayLost)
     }
 

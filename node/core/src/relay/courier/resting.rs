@@ -15,7 +15,7 @@ use allod_protocol::{
 };
 
 use super::{
-    limits::{ITEMS_MAX, PAUSE_MAX, PAUSE_MIN},
+    limits::{ITEMS_MAX, PAUSE_MIN, READ_RETRY},
     messages::{Call, Output},
 };
 use crate::{
@@ -114,7 +114,7 @@ impl RestingMailboxes {
             return;
         };
         let Ok(mail) = mail else {
-            self.read_at = now + PAUSE_MAX.min(PAUSE_MIN * (1 << self.failures.min(8)));
+            self.read_at = now + READ_RETRY.wait(self.failures);
             self.failures = self.failures.saturating_add(1);
             self.has_answered = false;
             return;

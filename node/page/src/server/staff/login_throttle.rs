@@ -10,13 +10,13 @@ use std::{
     time::{Duration, Instant},
 };
 
+use allod_protocol::model::backoff::Backoff;
+
 use crate::framework::locked;
 
 /// Attempts that need no wait.
 const ATTEMPTS_WITHOUT_WAIT: u32 = 5;
-/// The first wait. Each further attempt doubles it.
-const WAIT_MIN: Duration = Duration::from_secs(30);
-const WAIT_MAX: Duration = Duration::from_secs(15 * 60);
+const WAIT: Backoff = Backoff::new(Duration::from_secs(30), Duration::from_mins(15));
 /// The most pairs of an address and a name whose attempts are counted.
 const TRACKED_MAX: usize = 4_096;
 /// The most attempts of one address that may wait for their check, so that those of others are not
@@ -47,10 +47,7 @@ impl Attempts {
         let Some(doublings) = self.count.checked_sub(ATTEMPTS_WITHOUT_WAIT) else {
             return false;
         };
-        let wait = WAIT_MIN
-            .saturating_mul(1 << doublings.min(16))
-            .min(WAIT_MAX);
-        now < self.last_at + wait
+        now < self.last_at + WAIT.wait(doublings)
     }
 }
 
@@ -140,7 +137,7 @@ mod tests {
 
         let later = [1, 2, 3].map(|waits| {
             guesses
-                .try_begin_attempt(stranger, "lea", now + WAIT_MIN * waits)
+                .try_begin_attempt(stranger, "lea", now + WAIT.first * waits)
                 .is_some()
         });
         assert_eq!(later, [true, false, true]);
