@@ -13,7 +13,6 @@ use allod_app::{
     },
 };
 use allod_core::failure::NodeRefusal;
-use allod_finance::row::compact_reference;
 use allod_messages::Lang;
 use allod_protocol::{
     model::{
@@ -28,6 +27,7 @@ use allod_protocol::{
     step::command::RecordSubject,
     step::command::{self, DeliveryStatus, Input, SetItem},
 };
+use allod_text::account::compact_reference;
 use axum::http::HeaderMap;
 use serde_json::{Map, Value};
 

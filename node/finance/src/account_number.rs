@@ -1,6 +1,6 @@
 //! Compares accounts as different formats of statements write them.
 
-use crate::row::compact_reference;
+use allod_text::account::compact_reference;
 
 /// A card shows its last four digits. A shorter run of digits names no account.
 const DIGITS_MIN: usize = 4;

@@ -9,11 +9,14 @@ use std::{
 };
 
 use allod_protocol::{sharing::gift::SOURCE_PREFIX, step::command::ImportItem, wire::offer::Price};
+use allod_text::{
+    row::{self, Row},
+    time_text::add_days,
+};
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
 use crate::{
-    calendar::add_days,
     categories::{CARD, FUTURE, OWN_TRANSFER, REPAID},
     contracts::{self, Contract, DebitChange},
     corrections::{self, Correction, Corrections},
@@ -27,7 +30,6 @@ use crate::{
     payment::Payment,
     readings::{self, MeterReading, Usage},
     refunds,
-    row::{self, Row},
     sums::{INCOME, Sums},
     tariff::{self, Cost, PricingError, ReadingYear},
     transfers, variants,

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use allod_text::time_text::{add_days, days_between};
 use itertools::Itertools;
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
@@ -15,17 +16,6 @@ pub(crate) fn parse_day(text: &str, zone: &TimeZone) -> Option<Date> {
         .map(|at| zone.to_datetime(at).date())
         .or_else(|_| text.parse());
     day.ok().filter(|day| (1900..2200).contains(&day.year()))
-}
-
-/// The days from one date to a later one.
-#[must_use]
-pub fn days_between(earlier: Date, later: Date) -> i64 {
-    later.duration_since(earlier).as_hours() / 24
-}
-
-/// The day so many days later.
-pub fn add_days(day: Date, days: i64) -> Date {
-    day.saturating_add(jiff::Span::new().days(days))
 }
 
 /// The share of a month that statements cover, if they have rows on these `days`. `month` is its

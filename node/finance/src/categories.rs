@@ -1,9 +1,10 @@
 //! The categories that finance adds to those of payees, and those that its rules single out.
 
+use allod_text::row::Row;
+
 use crate::{
     label,
     payee::{category, trades},
-    row::Row,
 };
 
 /// The category of a card repayment when the card's own payments were not imported.

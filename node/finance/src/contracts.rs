@@ -10,13 +10,14 @@ mod series;
 #[cfg(test)]
 mod tests;
 
+use allod_text::time_text::days_between;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use self::series::{Evidence, Series};
 pub use self::{changes::DebitChange, rhythm::Rhythm, series::is_within_percent};
-use super::{Payment, days_between};
+use super::Payment;
 use crate::{coverage::IN_USE_DAYS, payee::category::OTHER};
 
 /// A contract has ended if the statements continue for more than this many days after a missed

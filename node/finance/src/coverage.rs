@@ -7,14 +7,13 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use allod_text::{row::file_of_source, time_text::days_between};
 use itertools::Itertools;
 use jiff::civil::Date;
 
 use crate::{
     account_number::are_same_account,
-    days_between,
     movement::{Ledger, Movement, Role},
-    row::file_of_source,
 };
 
 /// An account is no longer in use if another one's statements go on for more than this many days

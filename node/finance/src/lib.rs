@@ -1,7 +1,7 @@
 //! Turns a person's bank statements and meter readings into sums, contracts and costs.
 //!
-//! [`Books`] are built from records, which are given as [`row::Row`]s. They hold each [`Payment`]
-//! with its payee and its category. Spending is the money that went out, less refunds. Money that
+//! [`Books`] are built from records, which are given as [`allod_text::row::Row`]s. They hold each
+//! [`Payment`] with its payee and its category. Spending is the money that went out, less refunds. Money that
 //! stays with its owner is not spending. All of this is guessed from labels, so what is excluded is
 //! listed with its reason, and the person's [`corrections`] override every guess.
 //!
@@ -15,6 +15,7 @@
 //! Nothing here reads the store. `allod-search` supplies the records, and caches the books.
 
 mod account_number;
+mod amount;
 mod books;
 mod calendar;
 mod categories;
@@ -33,21 +34,20 @@ pub mod payee;
 mod payment;
 pub mod readings;
 mod refunds;
-pub mod row;
 pub mod sums;
 pub mod tariff;
 mod transfers;
 mod variants;
 
-pub use self::{
-    books::{BOOK_KINDS, Books, OWNER_FIELDS},
-    calendar::{add_days, covered_share, days_between},
-    categories::{CARD, FUTURE, all_groups},
-    payment::Payment,
-};
 use self::{
+    amount::parse_amount,
     calendar::{DAY_SECONDS, parse_day, unix_seconds_range},
     categories::{GROCERIES, INSURANCE, OWN_TRANSFER, REPAID, SERVICES, SHOPPING},
-    row::parse_amount,
     sums::INCOME,
+};
+pub use self::{
+    books::{BOOK_KINDS, Books, OWNER_FIELDS},
+    calendar::covered_share,
+    categories::{CARD, FUTURE, all_groups},
+    payment::Payment,
 };

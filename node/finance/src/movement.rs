@@ -7,7 +7,12 @@ use std::{
 };
 
 use allod_api::Means;
-use allod_text::{subfields, vocabulary::Direction};
+use allod_text::{
+    account::compact_reference,
+    row::{Row, file_of_source},
+    subfields,
+    vocabulary::Direction,
+};
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
@@ -18,7 +23,6 @@ use super::{
     label_cache::{LabelCache, ParsedTexts},
     owner::Owner,
     parse_amount, parse_day,
-    row::{Row, compact_reference, file_of_source},
 };
 use crate::payee::{self, Payee, PaymentTexts, boilerplate::Boilerplates};
 

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::row::{compact_reference, truncate_label};
-use allod_text::address;
+use allod_text::{account::compact_reference, address, row::truncate_label};
 
 use crate::payee::{brands::Country, key};
 

@@ -7,13 +7,13 @@ mod timed;
 
 use std::collections::{BTreeMap, HashMap};
 
-use allod_text::vocabulary::direction_of;
+use allod_text::{row::Row, time_text::add_days, vocabulary::direction_of};
 use jiff::{Timestamp, civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
 pub use self::timed::MeterReading;
 use self::timed::{DayCounts, Interval, MeterDay};
-use super::{DAY_SECONDS, add_days, parse_amount, parse_day, row::Row};
+use super::{DAY_SECONDS, parse_amount, parse_day};
 use crate::payee::key;
 
 /// The shortest day, when clocks go forward.
@@ -353,7 +353,7 @@ fn daily_share(amount: Decimal, day_index: i64, days: i64) -> Decimal {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::row::Cell;
+    use allod_text::row::Cell;
 
     const TODAY: Date = jiff::civil::date(2026, 12, 25);
 

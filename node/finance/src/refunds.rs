@@ -6,10 +6,11 @@
 use std::collections::BTreeMap;
 
 use allod_api::Means;
+use allod_text::time_text::days_between;
 use rust_decimal::Decimal;
 
 use super::{
-    INCOME, INSURANCE, SHOPPING, days_between, label,
+    INCOME, INSURANCE, SHOPPING, label,
     movement::{Ledger, Movement, Role},
 };
 use crate::payee::{

@@ -7,12 +7,13 @@ use std::{
 };
 
 use allod_api::Means;
+use allod_text::time_text::{add_days, days_between};
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::{
-    INCOME, Payment, add_days, days_between,
+    INCOME, Payment,
     label::{Label, Party, card_marks},
     movement::{Ledger, Movement, Role},
 };

@@ -8,11 +8,11 @@ use allod_api::{
     InstalmentState, OpenValue, SettlingPaymentJson, Standing, Subtype, TransferJson, UpcomingKind,
     Url,
 };
-use allod_finance::days_between;
 use allod_protocol::model::value::Type;
 use allod_text::{
     account::{self, Account},
     sender_names::{name_key, short_name_key},
+    time_text::days_between,
 };
 use itertools::{Itertools, chain};
 use jiff::civil::Date;

@@ -14,14 +14,13 @@ use allod_app::{
 use allod_finance::{
     Books,
     contracts::{Contract, Rhythm},
-    days_between,
 };
 use allod_protocol::{
     exchanges::quote_requests::ListQuoteRequests,
     model::{path::Kind, value::Value},
 };
 use allod_search::Index;
-use allod_text::untrusted::plain;
+use allod_text::{time_text::days_between, untrusted::plain};
 use itertools::Itertools;
 use jiff::{Span, civil::Date};
 use rust_decimal::Decimal;

@@ -28,10 +28,10 @@ mod words;
 
 use std::{cmp::Ordering, collections::BTreeMap, fmt, sync::Arc, time::Duration};
 
-use allod_finance::row::{COLLECTED_PREFIX, Row};
 use allod_protocol::{
     model::id::RelationshipId, operations::scan::ScannedRecord, sharing::gift::SOURCE_PREFIX,
 };
+use allod_text::row::{COLLECTED_PREFIX, Row};
 use serde_json::Value as Json;
 
 pub use self::{books::LazyBooks, numbers::NumberSearch, search::SearchHit};

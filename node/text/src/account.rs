@@ -253,6 +253,14 @@ fn compact(text: &str) -> String {
     kept.map(|letter| letter.to_ascii_uppercase()).collect()
 }
 
+/// The letters and digits of an account's number or of a reference, in capitals.
+pub fn compact_reference(text: &str) -> String {
+    text.chars()
+        .filter(char::is_ascii_alphanumeric)
+        .map(|letter| letter.to_ascii_uppercase())
+        .collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,6 +1,7 @@
 //! Values as people and programs write them. This crate does no I/O, and reads no file format.
 //!
 //! - [`json`] converts values to and from JSON, and [`time_text`] converts times to and from text.
+//! - [`row`] is a whole record as text.
 //! - [`address`] writes a postal address as its country does.
 //! - [`account`] finds and compares bank accounts, and [`iban`] recognises an IBAN.
 //! - [`names`] derives field names and record ids from free text.
@@ -16,6 +17,7 @@ pub mod json;
 pub mod lang;
 pub mod look_alike;
 pub mod names;
+pub mod row;
 pub mod sender_names;
 pub mod subfields;
 pub mod time_text;

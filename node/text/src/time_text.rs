@@ -178,6 +178,17 @@ pub fn format_sortable(at: Timestamp) -> String {
     try_format_sortable(at).unwrap_or_else(|| "9999-12-31T23:59:59.999Z".to_owned())
 }
 
+/// The days from one date to a later one.
+#[must_use]
+pub fn days_between(earlier: Date, later: Date) -> i64 {
+    later.duration_since(earlier).as_hours() / 24
+}
+
+/// The day so many days later.
+pub fn add_days(day: Date, days: i64) -> Date {
+    day.saturating_add(jiff::Span::new().days(days))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -21,7 +21,7 @@ mod suggestions;
 use std::collections::{HashMap, HashSet};
 
 use allod_api::{ACCOUNT_SEPARATOR, Subtype};
-use allod_finance::row::compact_reference;
+use allod_text::account::compact_reference;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

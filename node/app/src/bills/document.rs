@@ -12,10 +12,10 @@ use allod_api::{
     DOCUMENT_KIND, ID_PREFIX, INVOICE_KIND, OpenValue, Subtype, WAITING_DOCUMENT_KIND,
     file_format::PhotoFormat, is_shared_sender,
 };
-use allod_finance::row::Row as Record;
 use allod_protocol::model::codec::Coded;
 use allod_text::{
     account::{self, Account},
+    row::Row as Record,
     sender_names::name_key,
 };
 use itertools::Itertools;

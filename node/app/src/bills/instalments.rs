@@ -5,7 +5,8 @@
 //! as paid, since nothing could ever show that it is.
 
 use allod_api::InstalmentState;
-use allod_finance::{contracts::Rhythm, days_between};
+use allod_finance::contracts::Rhythm;
+use allod_text::time_text::days_between;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

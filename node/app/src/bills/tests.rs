@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use allod_finance::{add_days, row::compact_reference};
+use allod_text::{account::compact_reference, time_text::add_days};
 use jiff::civil::date;
 use proptest::prelude::*;
 use rust_decimal::Decimal;

@@ -2,8 +2,7 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use allod_finance::row::compact_reference;
-use allod_text::account::Account;
+use allod_text::account::{Account, compact_reference};
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 

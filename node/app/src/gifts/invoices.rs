@@ -237,11 +237,11 @@ fn with_transfer(mut invoice: InvoiceJson, known: &[Account]) -> InvoiceJson {
 
 #[cfg(test)]
 mod tests {
-    use allod_finance::row::{Cell, Row};
     use allod_protocol::{
         model::{id::RelationshipId, path::Kind},
         sharing::gift::ID_PREFIX,
     };
+    use allod_text::row::{Cell, Row};
 
     use super::*;
 

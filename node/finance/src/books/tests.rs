@@ -1,7 +1,7 @@
 //! Tests what counts as spending, with small bank statements of an invented person.
 
 use super::*;
-use crate::row::Cell;
+use allod_text::row::Cell;
 
 /// Reads the books of Camille Roussel on 25 December 2026. A line is `MM-DD;AMOUNT;DESCRIPTION`,
 /// with `;FIELD=TEXT` for more.

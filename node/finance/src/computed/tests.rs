@@ -1,9 +1,12 @@
 //! Tests each computation at its edges.
 
+use allod_text::{
+    row::{Cell, Row},
+    time_text::{add_days, days_between},
+};
 use jiff::civil::date;
 
 use super::*;
-use crate::row::{Cell, Row};
 
 fn as_of(year: i16, month: i8) -> AsOf {
     AsOf {
@@ -227,8 +230,7 @@ fn a_partial_month_counts_for_the_days_that_it_covers() {
         (date(2026, 9, 16), date(2026, 11, 30)),
         (date(2026, 9, 1), date(2026, 11, 10)),
     ] {
-        let days =
-            (0..=crate::days_between(first, last)).map(|later| crate::add_days(first, later));
+        let days = (0..=days_between(first, last)).map(|later| add_days(first, later));
         let lines = Vec::from_iter(
             days.map(|day| format!("{:02}-{:02} -100 EUR Epicerie", day.month(), day.day())),
         );

@@ -3,11 +3,12 @@
 use std::collections::HashSet;
 
 use allod_api::Means;
+use allod_text::time_text::days_between;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::Contract;
-use crate::{Payment, days_between};
+use crate::Payment;
 
 /// A change is reported for this many days, so that a monthly statement still brings it.
 const RECENT_DAYS: i64 = 62;

@@ -1,8 +1,7 @@
 //! The intervals at which contracts are paid.
 
+use allod_text::time_text::days_between;
 use jiff::{Span, civil::Date};
-
-use crate::days_between;
 
 /// The interval between two payments of a contract.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -5,13 +5,14 @@
 //! another currency a little.
 
 use allod_api::Means;
+use allod_text::time_text::days_between;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::Rhythm::{self, Months, Weeks};
 use crate::{
-    CARD, GROCERIES, INSURANCE, Payment, SERVICES, SHOPPING, days_between,
+    CARD, GROCERIES, INSURANCE, Payment, SERVICES, SHOPPING,
     payee::category::{OTHER, TRANSFERS},
 };
 

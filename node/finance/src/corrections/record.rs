@@ -14,10 +14,13 @@ use allod_protocol::model::{
     time::Timestamp,
     value::{Scalar, Value},
 };
-use allod_text::time_text::{format_sortable, parse_rfc3339};
+use allod_text::{
+    row::Row,
+    time_text::{format_sortable, parse_rfc3339},
+};
 use rust_decimal::Decimal;
 
-use crate::{INCOME, categories::parse_category, parse_amount, row::Row};
+use crate::{INCOME, categories::parse_category, parse_amount};
 
 /// A `company` record is a correction if it has one of these fields, which lists its keys.
 pub const MARKER_FIELDS: [&str; 3] = [MERGED, REMOVED, PAYEES];

@@ -1,13 +1,13 @@
 //! Tests of corrections, with the statement of an invented person.
 
 use allod_protocol::model::time::Timestamp;
-use allod_text::json;
-
-use super::*;
-use crate::{
-    Books, INCOME, OWN_TRANSFER,
+use allod_text::{
+    json,
     row::{Cell, Row},
 };
+
+use super::*;
+use crate::{Books, INCOME, OWN_TRANSFER};
 
 fn row(id: &str, cells: impl IntoIterator<Item = (impl Into<String>, String)>) -> Row {
     let cell = |(field, text): (String, String)| {

@@ -10,12 +10,13 @@ use std::{
     ops::RangeInclusive,
 };
 
+use allod_text::time_text::{add_days, days_between};
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::statement::{Entry, NEAR_DAYS, Statement};
-use crate::{add_days, coverage::name_pattern, days_between};
+use crate::coverage::name_pattern;
 
 /// The most payments of one amount and day, or of one id, that a payment is compared with.
 const COMPARED_MAX: usize = 64;

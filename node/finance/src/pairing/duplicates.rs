@@ -5,7 +5,7 @@
 use std::collections::HashSet;
 
 use super::{Example, Statement, Statements, comparison::Comparison};
-use crate::row::Row;
+use allod_text::row::Row;
 
 /// The field in which a copy has the id of the payment that it repeats.
 pub const COPY_OF: &str = "copy_of";

@@ -6,16 +6,18 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
+use allod_text::{
+    row::{Row, file_of_source, import_folder},
+    time_text::add_days,
+};
 use jiff::{civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
 use super::{Example, OTHER_ID};
 use crate::{
     account_number::are_same_account,
-    add_days,
     movement::{day_of, normalise_currency},
     parse_amount, payee,
-    row::{Row, file_of_source, import_folder},
 };
 
 /// A bank may book a payment this many days after it was made, over a long weekend.

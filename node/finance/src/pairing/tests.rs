@@ -1,5 +1,5 @@
 use super::{Doubt, OTHER_ID, Placements, Statements, duplicates, place};
-use crate::row::{Cell, Row};
+use allod_text::row::{Cell, Row};
 
 /// Rows such as `03 -4.20 Bakery fitid=77001`, of days in March. As with a reader, an id depends
 /// on the row's text and not on its file.

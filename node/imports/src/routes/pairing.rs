@@ -6,10 +6,7 @@ use allod_app::{
     server::{Api, Reply},
 };
 use allod_core::{computer::blocking, failure::NodeRefusal};
-use allod_finance::{
-    pairing::{self, Doubt, OTHER_ID, Placement, Statement, Statements},
-    row::{Row, file_of_source},
-};
+use allod_finance::pairing::{self, Doubt, OTHER_ID, Placement, Statement, Statements};
 use allod_formats::import::Records;
 use allod_protocol::{
     model::{
@@ -18,6 +15,7 @@ use allod_protocol::{
     },
     step::command::{ImportItem, RecordIdentity},
 };
+use allod_text::row::{Row, file_of_source};
 
 const PAYMENT_KIND: &str = "transaction";
 

@@ -11,7 +11,6 @@ use allod_core::{
     failure::{Failure, NodeRefusal},
     limits::{IMPORT_CHUNK_MAX_BYTES, IMPORT_WRITES_MAX},
 };
-use allod_finance::row::COLLECTED_PREFIX;
 use allod_formats::import::{Position, Reason, Records, Skipped};
 use allod_platform::process;
 use allod_protocol::{
@@ -26,6 +25,7 @@ use allod_protocol::{
         ImportOrigin, ImportPage, ImportProgress, ImportedView, PlannedRecord,
     },
 };
+use allod_text::row::COLLECTED_PREFIX;
 use futures::future::join;
 
 /// The prefix of an imported field's source. The file's name follows it.

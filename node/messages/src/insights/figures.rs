@@ -6,7 +6,7 @@ use allod_api::{
     CancelledJson, ContractJson, ContractPeriod, HEALTH_KIND, IN_BED, PaymentsTotalJson,
     PriceSource, SumJson, Url,
 };
-use allod_finance::{days_between, row};
+use allod_text::{row, time_text::days_between};
 use itertools::Itertools;
 use jiff::{Span, civil::Date};
 use rust_decimal::{Decimal, RoundingStrategy::MidpointAwayFromZero, prelude::ToPrimitive};

@@ -9,9 +9,9 @@ use std::{cmp::Reverse, collections::HashMap, fmt::Display, time::Duration};
 
 use allod_api::{Items, Request, Url};
 use allod_client::{Client, ClientError, JsonRequest, PendingAnswer};
-use allod_finance::days_between;
 use allod_messages::HtmlExt;
 use allod_protocol::model::sorting::CompactSort;
+use allod_text::time_text::days_between;
 use jiff::{Span, civil::Date};
 use maud::{Html, Output, ToHtml, html};
 use serde::de::DeserializeOwned;

@@ -10,13 +10,12 @@ use allod_api::{
     PAID_BY_HAND, RemovePath, SetFields, SetItemJson, SumInvoices, Url, value_text,
 };
 use allod_client::ClientError;
-use allod_finance::days_between;
 use allod_messages::{
     bills::print_accounts,
     fields::{field_label, split_path},
     insights::figures::parse_number,
 };
-use allod_text::untrusted::plain_lines;
+use allod_text::{time_text::days_between, untrusted::plain_lines};
 use itertools::Itertools;
 use maud::{Html, ToHtml, html};
 

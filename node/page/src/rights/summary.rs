@@ -3,8 +3,8 @@
 use std::time::Duration;
 
 use allod_api::{LetterJson, NextStep, RequestJson, RequestState, RightWord, Word, addressee_id};
-use allod_finance::days_between;
 use allod_messages::rights::letter_of;
+use allod_text::time_text::days_between;
 use jiff::civil::Date;
 use maud::{Html, Output, ToHtml, html};
 

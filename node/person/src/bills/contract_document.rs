@@ -1,8 +1,8 @@
 //! The documents that may say something about a contract. None is in doubt or suspect.
 
 use allod_api::{BillState, Subtype};
-use allod_finance::days_between;
 use allod_search::Index;
+use allod_text::time_text::days_between;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 

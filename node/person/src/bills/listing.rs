@@ -21,14 +21,14 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_finance::{payee, row::Row};
+use allod_finance::payee;
 use allod_protocol::{
     model::refusal::Refusal,
     sharing::gift::acceptance::{Decision, ListDecisions},
 };
 use allod_search::Index;
-use allod_text::address::Country;
 use allod_text::{account, time_text};
+use allod_text::{address::Country, row::Row};
 use itertools::{Itertools, izip};
 use jiff::civil::Date;
 use rust_decimal::Decimal;

@@ -10,13 +10,17 @@ use std::{
 
 use allod_api::{Means, PAYMENT_PREFIX};
 use allod_finance::{
-    Books, Payment, days_between,
+    Books, Payment,
     payee::{self, brands},
-    row::{compact_reference, truncate_label},
 };
 use allod_protocol::model::time::Timestamp;
 use allod_search::Index;
-use allod_text::{account::Account, sender_names::name_key};
+use allod_text::{
+    account::{Account, compact_reference},
+    row::truncate_label,
+    sender_names::name_key,
+    time_text::days_between,
+};
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

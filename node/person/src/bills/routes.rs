@@ -9,9 +9,11 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply, Routes, bad_parameter},
 };
-use allod_finance::days_between;
 use allod_protocol::model::refusal::Code;
-use allod_text::sender_names::{name_key, short_name_key};
+use allod_text::{
+    sender_names::{name_key, short_name_key},
+    time_text::days_between,
+};
 
 use super::{
     corrections,

@@ -6,8 +6,12 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use allod_finance::{days_between, payee::brands, row::compact_reference};
-use allod_text::{account::Account, sender_names::is_government};
+use allod_finance::payee::brands;
+use allod_text::{
+    account::{Account, compact_reference},
+    sender_names::is_government,
+    time_text::days_between,
+};
 
 use super::{
     debts::Debt,

@@ -4,8 +4,7 @@ use allod_api::{
     BillChangeJson, BillState, DiscountJson, DocumentJson, DocumentSummaryJson, InstalmentJson,
     InstalmentState, SettlingPaymentJson, invoice::format_with_cents,
 };
-use allod_finance::{add_days, days_between};
-use allod_text::time_text;
+use allod_text::time_text::{self, add_days, days_between};
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 

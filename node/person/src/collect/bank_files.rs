@@ -12,12 +12,10 @@ use allod_api::{
 };
 use allod_app::server::rows::short_digest;
 use allod_core::limits::IMPORT_MAX_BYTES;
-use allod_finance::{
-    coverage::name_pattern,
-    row::{Row, compact_reference},
-};
+use allod_finance::coverage::name_pattern;
 use allod_formats::import::{self, EncodedImport, Hints, TableMaps};
 use allod_platform::{file::canonical, shell::resolve_typed_path};
+use allod_text::{account::compact_reference, row::Row};
 use jiff::civil::Date;
 
 use super::folders::{BankFiles, CollectedFolders};

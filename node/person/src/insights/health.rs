@@ -8,13 +8,11 @@ use allod_app::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_finance::{
-    row::Row,
-    sums::{PeriodLength, Total, Totals},
-};
+use allod_finance::sums::{PeriodLength, Total, Totals};
 use allod_formats::import::health::Device;
 use allod_messages::insights::figures::parse_plausible;
 use allod_search::Index;
+use allod_text::row::Row;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 

@@ -2,7 +2,8 @@
 
 use allod_api::{Day, ShowStatements, StatementAccountJson, StatementsJson};
 use allod_app::server::{Api, Reply};
-use allod_finance::{coverage::CoveredAccount, row::compact_reference};
+use allod_finance::coverage::CoveredAccount;
+use allod_text::account::compact_reference;
 
 use super::duplicates;
 use crate::{bills::listing::load_listing, collected_statements::believed_books};

@@ -12,10 +12,10 @@ use allod_api::{
 };
 use allod_app::server::{Api, Reply};
 use allod_finance::{
-    Books, add_days,
+    Books,
     contracts::{Rhythm, is_within_percent},
-    days_between,
 };
+use allod_text::time_text::{add_days, days_between};
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 

@@ -13,12 +13,13 @@ use allod_app::{
     server::{Api, Reply},
 };
 use allod_core::country;
-use allod_finance::{Books, Payment, contracts::Contract, days_between};
+use allod_finance::{Books, Payment, contracts::Contract};
 use allod_messages::{
     insights::decimal_text,
     letters::{contracts, refusal::LetterRefusal, standing},
 };
 use allod_protocol::step::command;
+use allod_text::time_text::days_between;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

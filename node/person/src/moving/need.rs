@@ -4,7 +4,7 @@
 //! can add a task.
 
 use allod_api::{CompanyJson, ContractJson, Day, KnownBy, MoveRole, PaidJson};
-use allod_finance::days_between;
+use allod_text::time_text::days_between;
 use jiff::civil::Date;
 
 /// After this many days without a payment, even a yearly contract has ended.

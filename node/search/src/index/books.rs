@@ -9,12 +9,10 @@ use std::{
 };
 
 use allod_finance::{
-    BOOK_KINDS, Books, OWNER_FIELDS,
-    computed::OwnData,
-    corrections::MARKER_FIELDS,
-    row::{self, Row},
+    BOOK_KINDS, Books, OWNER_FIELDS, computed::OwnData, corrections::MARKER_FIELDS,
 };
 use allod_platform::locked;
+use allod_text::row::{self, Row};
 use jiff::civil::Date;
 
 use super::{

@@ -9,9 +9,9 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_finance::row::{Cell, Row};
 use allod_platform::process::resident_bytes;
 use allod_protocol::model::{path::Kind, schema::Schema, value::Type};
+use allod_text::row::{Cell, Row};
 use itertools::Itertools;
 use rusqlite::{
     Connection,

@@ -9,8 +9,8 @@ use std::{
     sync::Arc,
 };
 
-use allod_finance::row::{Cell, Row};
 use allod_protocol::{model::id::RelationshipId, record::SOURCE_TYPED};
+use allod_text::row::{Cell, Row};
 use memchr::memmem::Finder;
 use zeroize::{Zeroize, Zeroizing};
 

@@ -1,7 +1,7 @@
 //! What two documents have in common. Grouping and suggesting both build on this.
 
 use allod_api::Subtype;
-use allod_finance::{days_between, row::compact_reference};
+use allod_text::{account::compact_reference, time_text::days_between};
 use itertools::Itertools;
 use rust_decimal::Decimal;
 

@@ -7,8 +7,8 @@
 use std::collections::{BTreeMap, HashMap};
 
 use allod_api::Subtype;
-use allod_finance::row::compact_reference;
 use allod_protocol::model::codec::Coded;
+use allod_text::account::compact_reference;
 use itertools::Itertools;
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};

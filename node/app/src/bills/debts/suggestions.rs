@@ -6,8 +6,7 @@
 
 use std::collections::HashMap;
 
-use allod_finance::{days_between, row::compact_reference};
-use allod_text::sender_names::name_key;
+use allod_text::{account::compact_reference, sender_names::name_key, time_text::days_between};
 use itertools::Itertools;
 use rust_decimal::Decimal;
 

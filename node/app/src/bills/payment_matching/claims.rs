@@ -2,7 +2,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use allod_finance::days_between;
+use allod_text::time_text::days_between;
 use itertools::Itertools;
 use rust_decimal::Decimal;
 

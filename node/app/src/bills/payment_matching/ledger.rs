@@ -1,6 +1,6 @@
 //! The payments of one debt, and what they leave of it.
 
-use allod_finance::days_between;
+use allod_text::time_text::days_between;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

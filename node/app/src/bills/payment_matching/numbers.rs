@@ -6,7 +6,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use allod_finance::row::compact_reference;
+use allod_text::account::compact_reference;
 use itertools::Itertools;
 use jiff::civil::Date;
 

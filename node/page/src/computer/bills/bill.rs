@@ -5,12 +5,12 @@
 use std::ops::Deref;
 
 use allod_api::{BillState, DocumentJson, InstalmentState, Standing};
-use allod_finance::days_between;
 use allod_messages::{
     HtmlExt, Message,
     bills::Worded,
     insights::figures::{parse_day, parse_number},
 };
+use allod_text::time_text::days_between;
 use jiff::civil::Date;
 use maud::{Html, ToHtml, html};
 use rust_decimal::Decimal;

@@ -1,7 +1,7 @@
 //! Changed accounts and sudden demands for a transfer, and the genuine bills that look like them.
 
 use allod_api::{BillWarning::*, DocumentJson, Subtype};
-use allod_finance::row::compact_reference;
+use allod_text::account::compact_reference;
 
 use super::{COMPANY, HIS, OURS, account, answered, bill, confirming, debit, paying, warnings};
 use crate::bills::{

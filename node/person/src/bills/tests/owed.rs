@@ -4,7 +4,7 @@ mod instalments;
 mod questions;
 
 use allod_api::{BillState, BillWarning, DocumentJson, OwedSumJson, Standing, Subtype};
-use allod_finance::row::{Cell, Row};
+use allod_text::row::{Cell, Row};
 
 use super::{COMPANY, HIS, OURS, bill, day, debit, paying};
 use crate::bills::{

@@ -7,10 +7,10 @@ use std::collections::HashMap;
 
 use allod_api::{ID_PREFIX, Means, PriceSource};
 use allod_finance::{
-    Books, Payment, add_days,
+    Books, Payment,
     contracts::{Contract, Rhythm, is_within_percent},
-    days_between,
 };
+use allod_text::time_text::{add_days, days_between};
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

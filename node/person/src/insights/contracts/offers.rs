@@ -8,10 +8,12 @@ use allod_finance::{
     Books, Payment,
     contracts::{Contract, MISSED_DAYS, Rhythm},
     corrections::parse_category,
-    days_between,
     payee::{self, category::OTHER},
 };
-use allod_text::sender_names::{first_label, name_key};
+use allod_text::{
+    sender_names::{first_label, name_key},
+    time_text::days_between,
+};
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

@@ -1,12 +1,9 @@
 //! Tests how payments, documents, offers and corrections make up a contract.
 
 use allod_api::{ContractJson, ContractPeriod, PriceSource, SwitchStage, addressee_id};
-use allod_finance::{
-    Books,
-    contracts::Rhythm,
-    row::{Cell, Row},
-};
+use allod_finance::{Books, contracts::Rhythm};
 use allod_protocol::model::relay::Category;
+use allod_text::row::{Cell, Row};
 use itertools::Itertools;
 use jiff::civil::Date;
 

@@ -1,4 +1,4 @@
-//! A record in the form that finance and SQL queries read.
+//! A record with its values as text, as sums and SQL queries read it.
 
 use std::str::FromStr;
 
@@ -7,10 +7,6 @@ use allod_protocol::{
     sharing::gift::ID_PREFIX,
     step::command::ImportItem,
 };
-use rust_decimal::Decimal;
-
-/// Larger amounts are left out, so that no sum can overflow.
-const AMOUNT_MAX: i64 = 1_000_000_000_000_000;
 
 /// The prefix of the source of a value that Allod took from a collected folder by itself. The
 /// file's name follows.
@@ -109,20 +105,4 @@ pub fn import_folder(source: &str) -> Option<&str> {
 #[must_use]
 pub fn truncate_label(text: &str) -> &str {
     &text[..text.floor_char_boundary(LABEL_MAX_BYTES)]
-}
-
-/// The letters and digits of an account's number or of a reference, in capitals.
-pub fn compact_reference(text: &str) -> String {
-    text.chars()
-        .filter(char::is_ascii_alphanumeric)
-        .map(|letter| letter.to_ascii_uppercase())
-        .collect()
-}
-
-/// Parses an amount, unless it exceeds [`AMOUNT_MAX`].
-pub(crate) fn parse_amount(text: &str) -> Option<Decimal> {
-    text.parse::<Decimal>()
-        .ok()
-        .filter(|amount| amount.abs() < AMOUNT_MAX.into())
-        .map(|amount| amount.round_dp(8))
 }
