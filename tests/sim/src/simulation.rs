@@ -353,8 +353,8 @@ impl Simulation {
         }
     }
 
-    /// Nearly fills some disk, and frees others. It has its own random stream, so that saved seeds
-    /// replay unchanged.
+    /// Nearly fills some disk, and frees others. It has its own random stream, so that it does not
+    /// change the other draws of a run.
     fn fill_and_empty_disks(&mut self, chance: u32) {
         for id in self.ids() {
             if self.world.is_low_on_space(id) && self.room_rng.below(8) == 0 {

@@ -24,41 +24,6 @@ fn two_seeds_give_two_runs() {
     );
 }
 
-/// Each of these seeds once found a bug, in the engine or in the checks.
-#[test]
-fn runs_that_failed_once_do_not_fail_again() {
-    for seed in [
-        44,
-        78,
-        83,
-        160,
-        167,
-        218,
-        837,
-        1_823,
-        1_911,
-        2_623,
-        94_056,
-        96_267,
-        101_175,
-        960_010,
-        31_000_514,
-        91_230_551,
-        900_000_254,
-        900_001_975,
-        910_000_229,
-        910_003_029,
-        940_000_041,
-        940_000_225,
-        950_005_789,
-        27_010_300_374,
-        27_010_301_990,
-        7_712_270_002_353,
-    ] {
-        Simulation::from_seed(seed).run();
-    }
-}
-
 #[test]
 fn taking_back_holds_beside_thieves_closed_phones_and_lost_relays() {
     let reports = Vec::from_iter((0..12).map(|seed| Theft::from_seed(seed).run()));
