@@ -25,6 +25,7 @@ mod fair_queue;
 mod input;
 mod snapshot;
 mod trace;
+mod turns;
 
 use std::{
     collections::HashMap,
@@ -69,7 +70,7 @@ use tokio::{
 use zeroize::Zeroizing;
 
 pub use self::exit::ThreadExit;
-use self::{fair_queue::FairQueue, input::Input, snapshot::Snapshot};
+use self::{fair_queue::FairQueue, input::Input, snapshot::Snapshot, turns::Turns};
 use super::{
     bridge::Bridge,
     engine::{Machine, MakeOpener, Opener},
@@ -99,22 +100,29 @@ impl Driver {
     #[must_use]
     pub fn start(self) -> (EngineHandle, oneshot::Receiver<ThreadExit>, JoinHandle<()>) {
         let (order_sender, orders) = mpsc::channel(ORDERS_MAX);
+        let (long_work_sender, long_work) = mpsc::channel(ORDERS_MAX);
         let (exit_sender, exit_receiver) = oneshot::channel();
         let handle = EngineHandle {
             orders: order_sender,
+            long_work: long_work_sender,
             lease: self.lease.clone(),
         };
 
         let thread = thread::Builder::new()
             .name("engine".to_owned())
-            .spawn(move || self.run_thread(orders, exit_sender))
+            .spawn(move || self.run_thread(orders, long_work, exit_sender))
             .expect("the system can start one more thread at start");
         (handle, exit_receiver, thread)
     }
 
     /// The body of the thread. However the loop ends, all callers are answered and the store is
     /// closed.
-    fn run_thread(self, orders: mpsc::Receiver<Order>, exit_sender: oneshot::Sender<ThreadExit>) {
+    fn run_thread(
+        self,
+        orders: mpsc::Receiver<Order>,
+        long_work: mpsc::Receiver<Order>,
+        exit_sender: oneshot::Sender<ThreadExit>,
+    ) {
         let runtime = runtime::Builder::new_current_thread()
             .enable_time()
             .build()
@@ -123,6 +131,8 @@ impl Driver {
             machine: None,
             driver: self,
             orders,
+            long_work,
+            turns: Turns::default(),
             runtime,
             tickets: HashMap::new(),
             next_ticket: 0,
@@ -168,6 +178,9 @@ struct EngineThread {
     machine: Option<Box<dyn Machine>>,
     driver: Driver,
     orders: mpsc::Receiver<Order>,
+    /// The orders that wait for the turn of long work.
+    long_work: mpsc::Receiver<Order>,
+    turns: Turns,
     /// It only serves to wait. The caller's runtime may end first, and its timers would then panic.
     runtime: Runtime,
     /// The callers that wait for the engine's answer, by the ticket of their command.
@@ -216,14 +229,19 @@ impl EngineThread {
         let mut control_order = None;
         let began = self.driver.clock.now().running;
         let mut last_step_at = began;
+        let mut has_caller = false;
+        let mut long_work_took = Duration::ZERO;
         while let Some(input) = next {
+            has_caller |= matches!(input, Input::Order(_));
+            let is_long_work = matches!(input, Input::Tick | Input::LongWork(_));
             let mut network_arrival = None;
             let mut courier_arrival = None;
             let event = match input {
-                Input::Order(Order::Command { command, reply }) => {
+                Input::Order(Order::Command { command, reply })
+                | Input::LongWork(Order::Command { command, reply }) => {
                     self.issue_ticket(command, reply)
                 }
-                Input::Order(order) => {
+                Input::Order(order) | Input::LongWork(order) => {
                     control_order = Some(order);
                     None
                 }
@@ -258,6 +276,8 @@ impl EngineThread {
             } else if let Some(arrival) = courier_arrival {
                 self.courier_queue
                     .charge(arrival, last_step_at - previous_step_at);
+            } else if is_long_work {
+                long_work_took += last_step_at - previous_step_at;
             }
 
             let has_capacity = event_count < BATCH_EVENTS_MAX
@@ -272,6 +292,12 @@ impl EngineThread {
 
         self.commit_and_perform(steps)?;
         self.advance_backups(began)?;
+
+        let now = self.driver.clock.now().running;
+        self.turns.on_long_work(long_work_took, now);
+        if has_caller {
+            self.turns.on_answer(now);
+        }
         Ok(control_order)
     }
 

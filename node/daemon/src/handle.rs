@@ -83,6 +83,17 @@ pub struct StoreState {
     pub locked: bool,
 }
 
+tokio::task_local! {
+    /// It is set within [`as_long_work`].
+    static LONG_WORK: ();
+}
+
+/// Runs work that nobody waits for. Its commands let those of callers go first, and get at least a
+/// quarter of the engine's time.
+pub async fn as_long_work<F: Future>(work: F) -> F::Output {
+    LONG_WORK.scope((), work).await
+}
+
 /// The sending end of the engine's queue.
 ///
 /// On PostgreSQL, all that reads or writes rows waits for the shard's lease. So background work
@@ -90,6 +101,7 @@ pub struct StoreState {
 #[derive(Clone)]
 pub struct EngineHandle {
     pub(super) orders: mpsc::Sender<Order>,
+    pub(super) long_work: mpsc::Sender<Order>,
     pub(super) lease: Lease,
 }
 
@@ -120,7 +132,13 @@ impl EngineHandle {
     ) -> Result<Answer<AnyOutput>, Failure> {
         self.require_lease().await?;
         let (reply, answer) = oneshot::channel();
-        self.orders
+        let is_long_work = LONG_WORK.try_get().is_ok();
+        let queue = if is_long_work {
+            &self.long_work
+        } else {
+            &self.orders
+        };
+        queue
             .try_send(Order::Command { command, reply })
             .map_err(|error| match error {
                 TrySendError::Full(_) => Failure::from(Refusal::Busy {}),

@@ -10,6 +10,7 @@ use allod_app::{
     },
     server::{Api, Reply},
 };
+use allod_daemon::handle::as_long_work;
 use allod_protocol::model::refusal::Code;
 use tokio::{sync::watch, time::sleep};
 
@@ -47,7 +48,7 @@ pub async fn follow_forever(api: Api) {
             drop_unused_index(&api),
         );
     };
-    api.until_stopped(following).await;
+    api.until_stopped(as_long_work(following)).await;
 }
 
 /// Makes [`follow_forever`] go on, after the node was locked or retired.

@@ -22,6 +22,8 @@ const TRIM_MEMORY_AFTER: [Duration; 2] = [Duration::from_secs(1), Duration::from
 /// What the thread handles next.
 pub(super) enum Input {
     Order(Order),
+    /// An order that has waited for the turn of long work.
+    LongWork(Order),
     Network(NetworkEvent),
     Courier(Event),
     Tick,
@@ -35,6 +37,10 @@ pub(super) enum Input {
 impl EngineThread {
     /// The next queued input, without blocking.
     pub(super) fn try_next_input(&mut self) -> Option<Input> {
+        if let Some(input) = self.try_next_long_work() {
+            return Some(input);
+        }
+
         for _ in 0..3 {
             self.last_source = (self.last_source + 1) % 3;
             let input = match self.last_source {
@@ -47,6 +53,18 @@ impl EngineThread {
             }
         }
         None
+    }
+
+    /// The next order of long work, if it has its turn.
+    fn try_next_long_work(&mut self) -> Option<Input> {
+        if !self.long_work_in().is_zero() {
+            return None;
+        }
+        self.long_work.try_recv().ok().map(Input::LongWork)
+    }
+
+    fn long_work_in(&self) -> Duration {
+        self.turns.long_work_in(self.driver.clock.now().running)
     }
 
     fn try_next_network_event(&mut self) -> Option<NetworkEvent> {
@@ -73,11 +91,18 @@ impl EngineThread {
     /// Sleeps until an input arrives or work is due.
     pub(super) fn wait_for_input(&mut self) -> Input {
         loop {
-            // This comes first, so that due work advances by one step in each batch under any load.
+            // This comes first, so that due work advances in each of its turns under any load.
+            let turn_in = self.long_work_in();
             let wake_in = self
                 .machine
                 .as_ref()
                 .and_then(|machine| machine.wake_in(self.driver.clock.now()));
+            // Until long work has its turn, all that counts is when that comes.
+            let wake_in = if turn_in.is_zero() {
+                wake_in
+            } else {
+                Some(turn_in)
+            };
             if wake_in == Some(Duration::ZERO) {
                 return Input::Tick;
             }
@@ -97,6 +122,7 @@ impl EngineThread {
             let sleep = sleep_duration(wake_in, self.trim_memory_if_idle(), disk_check_in);
             let Self {
                 orders,
+                long_work,
                 driver,
                 runtime,
                 ..
@@ -105,6 +131,9 @@ impl EngineThread {
             let input = runtime.block_on(async {
                 tokio::select! {
                     order = orders.recv() => Some(order.map_or(Input::OrdersClosed, Input::Order)),
+                    Some(order) = long_work.recv(), if turn_in.is_zero() => {
+                        Some(Input::LongWork(order))
+                    }
                     event = driver.network.recv() => {
                         Some(event.map_or(Input::NetworkGone, Input::Network))
                     }

@@ -16,7 +16,7 @@ use super::{
 };
 
 /// The most memory that the cache takes.
-const CACHE_MAX_BYTES: usize = 48 * 1024 * 1024;
+const CACHE_MAX_BYTES: usize = 32 * 1024 * 1024;
 /// Most rows that one statement reads. A row can have a megabyte, and an answer must stay below a
 /// gigabyte.
 const PAGE_ROWS: usize = 512;
