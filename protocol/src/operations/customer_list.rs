@@ -225,6 +225,7 @@ impl Task for FindByNumbers {
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
         subject::require_company(tx)?;
+        ChosenLabels::prefetch_named(tx, self.0.iter())?;
         self.0
             .iter()
             .map(|number| Ok(find_by_number(tx, number)?.map(|peer| peer.id)))

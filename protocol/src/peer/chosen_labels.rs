@@ -98,6 +98,28 @@ impl ChosenLabels {
             .collect())
     }
 
+    /// Lets a remote store fetch, with two round trips, the relationships that have these labels or
+    /// whole ids, and their labels.
+    pub(crate) fn prefetch_named<'a>(
+        tx: &Tx<'_>,
+        names: impl Iterator<Item = &'a String> + Clone,
+    ) -> StoreResult<()> {
+        if !tx.is_remote() {
+            return Ok(());
+        }
+        let tags = names
+            .clone()
+            .map(|name| tx.petname_tag(&normalise_label(name)));
+        tx.prefetch([Table::ChosenNames], tags)?;
+
+        let mut people = Vec::new();
+        for name in names {
+            people.extend(Self::peers_with_label(tx, name)?);
+            people.extend(RelationshipId::parse(name));
+        }
+        tx.prefetch([Table::Relationships, Table::ChosenNames], people)
+    }
+
     /// Whether there is a customer number or an account.
     pub(crate) const fn has_number(&self) -> bool {
         self.customer.is_some() || self.account.is_some()

@@ -276,6 +276,7 @@ impl Task for FindUnusableNames {
     type Output = Vec<(String, Refusal)>;
 
     fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
+        ChosenLabels::prefetch_named(tx, self.0.iter())?;
         let mut unusable = Vec::new();
         for name in self.0 {
             match resolve_subject(tx, &name, NameOrigin::File) {

@@ -160,6 +160,20 @@ fn a_start_the_feed_and_the_mirror_read_many_customers_with_each_statement() {
         reads(&mut || assert_eq!(gateway.lent_values(&key, &people[7]), lent)),
         0
     );
+
+    let list = node.home.with_extension("csv");
+    let rows = (0..2_000).map(|clone| format!("{},Ana {clone}\n", clones::number(clone)));
+    std::fs::write(&list, format!("number,name\n{}", String::from_iter(rows))).unwrap();
+    node.stop().unwrap();
+    node.must_start();
+    assert_eq!(table(&[("search", "ana")])["found"], 0);
+    let imported = reads(&mut || {
+        let list = list.to_str().unwrap();
+        let import = ["import", list, "--kind", "contact", "--number", "number"];
+        node.does(&import).unwrap();
+    });
+    assert!(imported < 400, "2,000 contacts take {imported} reads");
+    assert_eq!(table(&[("search", "ana")])["found"], 2_000);
 }
 
 #[test]

@@ -12,6 +12,7 @@ use crate::{
     operations::{import, restore::early_resume},
     peer::{
         case::Case,
+        chosen_labels::ChosenLabels,
         relationship::{Freeze, Relationship},
         subject,
     },
@@ -96,6 +97,7 @@ impl EngineState {
         let items = std::mem::take(&mut page.items);
         let mut settled = std::mem::take(&mut page.planned).into_iter();
         let mut import = import::Import::begin(tx, page)?;
+        ChosenLabels::prefetch_named(tx, items.iter().filter_map(|item| item.about.as_ref()))?;
         for item in items {
             let outcome = import.import_item(tx, item, settled.next())?;
             import.count_item(outcome);

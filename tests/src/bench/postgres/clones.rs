@@ -43,8 +43,9 @@ const ADD_INDEX: &str =
     "ALTER TABLE allod_store.sealed ADD PRIMARY KEY (shard, key); ANALYZE allod_store.sealed";
 /// The rows of these tables are made anew for a clone, or do not last. All deadlines of pairings
 /// would come at once.
-const NOT_COPIED: [Table; 8] = [
+const NOT_COPIED: [Table; 9] = [
     Table::Roster,
+    Table::Queue,
     Table::Petnames,
     Table::Feed,
     Table::Activity,
