@@ -1,7 +1,7 @@
 //! A store with two shards opens, and each goes on as a company's node of its own.
 //!
-//! `tests/homes/make_shards.py` describes the archive. The program that made it was built between
-//! commits 806869d6 and 2a19a2eb, which have the same engine and store.
+//! `tests/homes/make_shards.py` describes the archives. The program that made the one of format 9
+//! was built between commits 806869d6 and 2a19a2eb, which have the same engine and store.
 
 use allod_harness::{Gateway, Node, eventually, until};
 use serde_json::{Value, json};
@@ -9,7 +9,6 @@ use serde_json::{Value, json};
 use super::archive::{Archive, unpacked};
 use crate::domain::beside_site_in;
 
-const ARCHIVE: &str = "2a19a2eb-shards";
 const CITY: &str = "contact/me/city";
 
 /// A program that follows one node's feed.
@@ -48,11 +47,20 @@ impl<'a> Connector<'a> {
 }
 
 #[test]
-fn each_shard_serves_its_customers_and_only_the_first_takes_new_ones() {
-    if beside_site_in(|| unpacked(ARCHIVE)).is_none() {
+fn both_shards_of_format_8_go_on() {
+    assert_each_serves_its_customers_and_only_the_first_takes_new_ones("9288f7e3-shards");
+}
+
+#[test]
+fn both_shards_of_format_9_go_on() {
+    assert_each_serves_its_customers_and_only_the_first_takes_new_ones("2a19a2eb-shards");
+}
+
+fn assert_each_serves_its_customers_and_only_the_first_takes_new_ones(name: &str) {
+    if beside_site_in(|| unpacked(name)).is_none() {
         return;
     }
-    let archive = Archive::open(ARCHIVE);
+    let archive = Archive::open(name);
     let _relay = archive.start_relay(&archive.node("relay"));
     let [shop, mut second] = ["shop", "second"].map(|name| archive.node(name).started());
     let [alice, ben, carol] = ["alice", "ben", "carol"].map(|name| archive.node(name).started());
