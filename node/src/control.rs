@@ -3,9 +3,9 @@
 use std::sync::OnceLock;
 
 use allod_api::{OpenPage, OpenedJson, ShowOpenApi, ShowStableOpenApi};
-use allod_app::server::{Api, Reply, Routes, openapi};
-use allod_core::computer::blocking;
+use allod_handlers::server::{Api, Reply, Routes, openapi};
 use allod_page::framework::Page;
+use allod_runtime::computer::blocking;
 use serde_json::{Value, json};
 
 /// What both documents say about all operations.
@@ -26,8 +26,8 @@ pub(crate) fn routes() -> Routes {
     Routes::from([
         allod_daemon::assistants::routes::routes(),
         allod_imports::routes::routes(),
-        allod_person::routes(),
-        allod_company::staff::port::routes(),
+        allod_household::routes(),
+        allod_shop::staff::port::routes(),
         crate::restart::routes(),
         routes!("node", [open, document, stable_document]),
     ])

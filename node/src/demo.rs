@@ -16,8 +16,7 @@ use allod_cli::{
     demo::{Actor, HostJson, KEEP_LINE, PagesJson, checkout},
     terminal::screen::{lang, print_json},
 };
-use allod_core::failure::{Failure, NodeRefusal};
-use allod_home::{InitOptions, logging};
+use allod_data_folder::{InitOptions, logging};
 use allod_page::{
     Computer,
     framework::Page,
@@ -29,6 +28,7 @@ use allod_platform::{
     signals::{ShutdownCause, Signals},
 };
 use allod_protocol::peer::domain::ManageDomain;
+use allod_runtime::failure::{Failure, NodeRefusal};
 use futures::future::join_all;
 use strum::IntoEnumIterator;
 use tokio::sync::watch;
@@ -119,7 +119,7 @@ async fn start_node(actor: Actor, folder: &Path, fence: &Fence) -> Result<(Daemo
         kind: actor.kind(),
         passphrase: None,
     };
-    allod_home::init(options, |_| Ok::<(), Failure>(()))?;
+    allod_data_folder::init(options, |_| Ok::<(), Failure>(()))?;
 
     let page = Page::for_demo(&home, lang(), &Computer);
     let daemon = Daemon::start(DaemonConfig {
@@ -199,7 +199,7 @@ fn end_with_signal(mut signals: Signals, ending: watch::Sender<bool>) {
 /// Runs a node until the demo ends. If the node ends first, so does the demo.
 async fn run_until_ending(daemon: Daemon, ending: &watch::Sender<bool>) -> Result<(), Failure> {
     let shutdown = async {
-        allod_core::system::wait_for_flag(ending.subscribe()).await;
+        allod_runtime::system::wait_for_flag(ending.subscribe()).await;
         ShutdownCause::Requested
     };
     let outcome = daemon.run_until(shutdown).await;

@@ -6,12 +6,12 @@ use std::{collections::BTreeMap, sync::Mutex, time::Duration};
 
 use allod_api::{ShowCheckout, ShowDomain};
 use allod_client::Client;
-use allod_core::{
+use allod_platform::scheduler::Scheduler;
+use allod_runtime::{
     computer::COMPUTER,
     http_client::{Connection, Reach, Route, WebError},
     system::{BoxFuture, Environment, locked},
 };
-use allod_platform::scheduler::Scheduler;
 
 /// The web of the demo that this process hosts.
 pub static DEMO_WEB: DemoWeb = DemoWeb {

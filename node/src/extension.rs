@@ -7,17 +7,17 @@ use std::{
 
 use allod::runtime::extension::Extension;
 use allod_api::LimitKind;
-use allod_app::server::{Api, Hooks, Routes};
 use allod_client::Direct;
-use allod_core::{computer::COMPUTER, limits::SHUTDOWN_TIMEOUT, system::Environment};
 use allod_daemon::{
     HasNode,
     assistants::{self, preferences::Preferences},
 };
+use allod_handlers::server::{Api, Hooks, Routes};
+use allod_household::{bills::attachments, buying, collect, letters, mail, mail_accounts};
 use allod_messages::locale::Locale;
 use allod_page::framework::Page;
-use allod_person::{bills::attachments, buying, collect, letters, mail, mail_accounts};
 use allod_platform::service;
+use allod_runtime::{computer::COMPUTER, limits::SHUTDOWN_TIMEOUT, system::Environment};
 use axum::Router;
 use futures::future::BoxFuture;
 use tokio::time::timeout;
@@ -43,7 +43,7 @@ impl Extension for ProgramExtension {
     }
 
     fn with_hooks(&self, hooks: Hooks) -> Hooks {
-        allod_person::with_hooks(hooks)
+        allod_household::with_hooks(hooks)
     }
 
     fn wrap(&self, mut router: Router) -> Router {
@@ -95,7 +95,7 @@ impl Extension for ProgramExtension {
         }
 
         let for_staff = self.page.clone();
-        allod_company::staff::port::start(api.clone(), Box::new(move || for_staff.staff_router()));
+        allod_shop::staff::port::start(api.clone(), Box::new(move || for_staff.staff_router()));
         assistants::sockets::start(api.clone());
 
         // They are boxed, since tokio's scheduler is compiled again for each type of task.

@@ -12,10 +12,10 @@ use allod_api::{
     PreviewCode, ProveDomain, ReportMove, RevokeWithSheet, Route, ScheduleBackups, SetMirror,
     SetReach, SetRelayBackup, ShowPreview, Unsubscribe, UpdateDirectory,
 };
-use allod_app::server::{ApiError, input::BufferedBody};
 use allod_cli::demo::checkout::PAGE;
-use allod_core::{failure::NodeRefusal, system::locked};
+use allod_handlers::server::{ApiError, input::BufferedBody};
 use allod_protocol::peer::pairing::invitation::parse_scanned;
+use allod_runtime::{failure::NodeRefusal, system::locked};
 use axum::{
     Router,
     body::{Body, to_bytes},

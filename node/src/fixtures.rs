@@ -1,9 +1,9 @@
 //! Fixtures for the program's tests: a node with a scripted engine, and a client of its control
 //! API.
 
-#[path = "../home/src/fixtures.rs"]
+#[path = "../core/data-folder/src/fixtures.rs"]
 mod homes;
-#[path = "../daemon/src/fixtures.rs"]
+#[path = "../core/daemon/src/fixtures.rs"]
 mod scripted;
 
 use std::{os::unix::net::UnixStream as Plain, path::Path, sync::Arc};
@@ -12,7 +12,7 @@ use allod::runtime::{
     daemon::{Daemon, DaemonConfig, Passphrase},
     extension::Extension,
 };
-use allod_home::passphrase::PassphraseSources;
+use allod_data_folder::passphrase::PassphraseSources;
 use allod_page::{Computer, framework::Page};
 use axum::body::Body;
 use http_body_util::{BodyExt, Full};

@@ -4,7 +4,7 @@
 //! crate [`allod`], and [`control`] has the routes that the program adds to it.
 
 #[macro_use]
-extern crate allod_app;
+extern crate allod_handlers;
 #[macro_use]
 extern crate allod_messages;
 

@@ -24,20 +24,20 @@ use allod_cli::{
 };
 use allod_client::Client;
 use allod_connect::system_proxy::Variables;
-use allod_core::failure::{Failure, NodeRefusal};
-use allod_filing::letters;
-use allod_formats::import;
-use allod_home::{
+use allod_data_folder::{
     config::{GatewaySettings, Settings},
     passphrase::PassphraseSources,
 };
+use allod_filing::letters;
+use allod_formats::import;
+use allod_household::companies;
 use allod_messages::{Messages, failure::error_json};
-use allod_person::companies;
 use allod_platform::{
     desktop, process,
     sandbox::{self, Job},
     signals::{ShutdownCause, Signals, StopSignal},
 };
+use allod_runtime::failure::{Failure, NodeRefusal};
 use allod_text::untrusted::plain_json;
 use clap::{ArgMatches, Command, FromArgMatches, Parser, Subcommand, ValueEnum};
 use tokio::runtime;
@@ -115,7 +115,8 @@ pub fn main() -> ExitCode {
     } else {
         OutputFormat::Text
     };
-    let language = usage::find_lang_option(&typed).unwrap_or_else(allod_home::language::of_system);
+    let language =
+        usage::find_lang_option(&typed).unwrap_or_else(allod_data_folder::language::of_system);
     screen::init(form, language);
 
     // A panic is printed once, in the requested form, by the code that catches it.

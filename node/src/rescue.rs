@@ -9,7 +9,6 @@ use allod::runtime::{
     daemon::{Daemon, DaemonConfig, Passphrase},
     extension::Extension,
 };
-use allod_app::server::{Hooks, Routes};
 use allod_cli::{
     CliCommand,
     terminal::{
@@ -18,12 +17,13 @@ use allod_cli::{
         screen::{eprint_unless_json, lang},
     },
 };
-use allod_core::failure::{Failure, NodeRefusal};
 use allod_crypto::ProtectionKind;
 use allod_daemon::assistants::preferences::Preferences;
-use allod_home::{config::Settings, rescue::RescueCopy, vault_file::VaultFile};
+use allod_data_folder::{config::Settings, rescue::RescueCopy, vault_file::VaultFile};
+use allod_handlers::server::{Hooks, Routes};
 use allod_messages::{Lang, locale::Locale};
 use allod_platform::{home::SOCKET, local_socket, process, signals::ShutdownCause};
+use allod_runtime::failure::{Failure, NodeRefusal};
 use tokio::time::{sleep, timeout};
 use zeroize::Zeroizing;
 
@@ -109,7 +109,7 @@ impl Extension for RescueExtension {
     }
 
     fn with_hooks(&self, hooks: Hooks) -> Hooks {
-        allod_person::with_hooks(hooks)
+        allod_household::with_hooks(hooks)
     }
 
     fn is_isolated(&self) -> bool {

@@ -15,16 +15,12 @@ use std::{
 };
 
 use allod_api::{Restart, StoppedJson};
-use allod_app::server::{Api, Reply, Routes};
 use allod_cli::node::RunArgs;
 use allod_connect::system_proxy;
-use allod_core::{
-    computer::blocking,
-    failure::{Failure, NodeRefusal},
-};
 use allod_crypto::ProtectionKind;
 use allod_daemon::{HasNode, Node, node::blocking_with_keys};
-use allod_home::{keyring, passphrase};
+use allod_data_folder::{keyring, passphrase};
+use allod_handlers::server::{Api, Reply, Routes};
 use allod_messages::Lang;
 use allod_page::framework::Page;
 use allod_platform::{
@@ -33,6 +29,10 @@ use allod_platform::{
     process,
     program::Program,
     service,
+};
+use allod_runtime::{
+    computer::blocking,
+    failure::{Failure, NodeRefusal},
 };
 use axum::{
     Router,

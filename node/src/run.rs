@@ -14,13 +14,8 @@ use std::{
 };
 
 use allod::runtime::daemon::{Daemon, DaemonConfig, Passphrase};
-use allod_company::gateway::listener::ReloadSignal;
-use allod_core::{
-    failure::{Failure, NodeRefusal},
-    kind::ConfiguredKind,
-};
 use allod_daemon::Node;
-use allod_home::{Prompt, init, logging, passphrase::PassphraseSources};
+use allod_data_folder::{Prompt, init, logging, passphrase::PassphraseSources};
 use allod_messages::{Lang, Messages};
 use allod_page::{Computer, framework::Page, server::FirstVisit};
 use allod_platform::{
@@ -29,6 +24,11 @@ use allod_platform::{
     signals::{ShutdownCause, Signals},
 };
 use allod_protocol::step::command::{self, EventKind};
+use allod_runtime::{
+    failure::{Failure, NodeRefusal},
+    kind::ConfiguredKind,
+};
+use allod_shop::gateway::listener::ReloadSignal;
 use futures::{
     FutureExt,
     future::{Either, OptionFuture},
@@ -86,8 +86,9 @@ pub async fn run(options: RunOptions) -> Result<Ending, Failure> {
         }));
     }
 
-    let lacks_home =
-        |home: &Path| !home.join(allod_home::config::FILE).exists() || init::is_unfinished(home);
+    let lacks_home = |home: &Path| {
+        !home.join(allod_data_folder::config::FILE).exists() || init::is_unfinished(home)
+    };
     let page = if may_visit && lacks_home(&parts.home) {
         run_first_visit(&mut parts).await?
     } else {

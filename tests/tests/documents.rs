@@ -71,7 +71,7 @@ fn the_proxy_that_the_reference_gives_a_relay_carries_the_largest_backup() {
         let (_, rest) = page.split_once(setting).unwrap();
         let mebibytes: usize = rest.split_once("m;").unwrap().0.parse().unwrap();
         assert!(
-            mebibytes << 20 >= allod_core::relay::json::BACKUP_MAX_BYTES,
+            mebibytes << 20 >= allod_runtime::relay::json::BACKUP_MAX_BYTES,
             "{setting}"
         );
     }

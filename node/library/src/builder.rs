@@ -6,15 +6,15 @@ use std::{
 };
 
 use allod_client::ClientError;
-use allod_core::{
-    computer::COMPUTER,
-    failure::{Failure, NodeRefusal},
-};
 use allod_daemon::node::blocking_with_keys;
-use allod_home::{InitOptions, config::Settings, init, relocation};
+use allod_data_folder::{InitOptions, config::Settings, init, relocation};
 use allod_messages::failure::error_json;
 use allod_platform::{file::display_path, home::WithPath};
 use allod_protocol::step::command::NodeKind;
+use allod_runtime::{
+    computer::COMPUTER,
+    failure::{Failure, NodeRefusal},
+};
 use zeroize::Zeroizing;
 
 use crate::{

@@ -87,7 +87,7 @@
 //! [`ShowStatus`]: api::ShowStatus
 
 #[macro_use]
-extern crate allod_app;
+extern crate allod_handlers;
 
 pub mod api;
 mod builder;

@@ -3,9 +3,9 @@
 use std::{fmt, path::PathBuf};
 
 use allod_client::{Client, ClientError};
-use allod_core::failure::{Failure, NodeRefusal};
 use allod_messages::failure::error_json;
 use allod_platform::signals::ShutdownCause;
+use allod_runtime::failure::{Failure, NodeRefusal};
 use tokio::sync::{oneshot, watch};
 
 use crate::runtime::daemon::Daemon;

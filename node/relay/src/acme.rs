@@ -16,12 +16,12 @@ use std::{
     time::{Duration, SystemTime},
 };
 
-use allod_core::{
+use allod_platform::{home::replace_file, locked};
+use allod_protocol::model::backoff::Backoff;
+use allod_runtime::{
     computer::tls::{Certificate, Stream},
     http_client::host_of,
 };
-use allod_platform::{home::replace_file, locked};
-use allod_protocol::model::backoff::Backoff;
 use rustls::{ServerConfig, server::Acceptor};
 use tokio::{net::TcpStream, time::sleep};
 use tokio_rustls::LazyConfigAcceptor;

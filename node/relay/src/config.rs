@@ -2,8 +2,8 @@
 
 use std::{net::SocketAddr, path::PathBuf, sync::Arc, time::Duration};
 
-use allod_core::computer::tls::Certificate;
 use allod_protocol::model::relay::{Area, Board, Category, RelayUrl};
+use allod_runtime::computer::tls::Certificate;
 
 use crate::push_service::PushService;
 

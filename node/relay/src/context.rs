@@ -3,8 +3,8 @@
 use std::{collections::BTreeMap, sync::Mutex};
 use std::{hash::Hash, sync::Arc};
 
-use allod_core::domain_file;
 use allod_protocol::peer::domain::{CheckResult, DomainClaim};
+use allod_runtime::domain_file;
 use futures::future::BoxFuture;
 
 use crate::{

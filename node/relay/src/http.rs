@@ -12,7 +12,7 @@ mod seats;
 
 use std::{convert::Infallible, net::IpAddr, pin::pin, sync::Arc, time::Duration};
 
-use allod_core::{
+use allod_runtime::{
     computer::proxy,
     log_limiter::LogLimiter,
     relay::json::{RefusalBody, RelayInfo, WAIT_MAX_S},

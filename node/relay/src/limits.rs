@@ -6,8 +6,8 @@
 
 use std::time::Duration;
 
-use allod_core::relay::json::BACKUP_MAX_BYTES;
 use allod_protocol::model::limits::{self, LEASE_MAX, QUOTES_PER_SELLER_MAX, RELAYED_SMALL_BYTES};
+use allod_runtime::relay::json::BACKUP_MAX_BYTES;
 
 /// A bound that a refusal names, and that `GET /v1/relay` lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

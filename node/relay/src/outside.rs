@@ -2,12 +2,12 @@
 
 use std::sync::LazyLock;
 
-use allod_core::{
+use allod_protocol::model::time::Timestamp;
+use allod_runtime::{
     computer::COMPUTER,
     domain_file,
     http_client::{Connection, HttpCall, Reach, Route},
 };
-use allod_protocol::model::time::Timestamp;
 use axum::http::Request;
 use futures::future::BoxFuture;
 

@@ -8,8 +8,8 @@ mod vapid;
 
 use std::{sync::Arc, time::Duration};
 
-use allod_core::http_client::Reach;
 use allod_platform::locked;
+use allod_runtime::http_client::Reach;
 use tokio::{
     task::{AbortHandle, JoinSet},
     time::sleep,

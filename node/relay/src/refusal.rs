@@ -1,7 +1,7 @@
 //! Why a relay does not do what it is asked.
 
-use allod_core::relay::json::{Problem, ProblemCode};
 use allod_protocol::peer::domain::DomainClaim;
+use allod_runtime::relay::json::{Problem, ProblemCode};
 use rusqlite::ErrorCode;
 
 use crate::limits::{Limit, SIZE_BYTES};

@@ -2,12 +2,12 @@
 
 use std::{io, net::SocketAddr, sync::Arc, thread::JoinHandle, time::Duration};
 
-use allod_core::{domain_file, relay::json::RelayInfo};
 use allod_platform::{
     home::{self, Home, WithPath},
     process,
 };
 use allod_protocol::peer::domain::DomainClaim;
+use allod_runtime::{domain_file, relay::json::RelayInfo};
 use tokio::{
     net::{TcpListener, TcpSocket},
     task::JoinSet,

@@ -43,7 +43,7 @@ use std::{
     thread::JoinHandle,
 };
 
-use allod_core::log_limiter::LogLimiter;
+use allod_runtime::log_limiter::LogLimiter;
 use tokio::sync::{mpsc, oneshot};
 
 pub use self::bans::Ban;

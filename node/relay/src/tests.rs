@@ -22,10 +22,6 @@ use std::{
     time::Duration,
 };
 
-use allod_core::{
-    domain_file::format_key,
-    relay::json::{BoardPage, ReadResponse},
-};
 use allod_platform::locked;
 use allod_protocol::{
     model::{
@@ -33,6 +29,10 @@ use allod_protocol::{
         time::Timestamp,
     },
     peer::domain::CheckResult,
+};
+use allod_runtime::{
+    domain_file::format_key,
+    relay::json::{BoardPage, ReadResponse},
 };
 use data_encoding::HEXLOWER;
 use futures::{FutureExt, future::BoxFuture};

@@ -2,7 +2,7 @@
 
 use std::{io, sync::Arc};
 
-use allod_core::computer::tls::{self, Certificate, Stream};
+use allod_runtime::computer::tls::{self, Certificate, Stream};
 use tokio::net::TcpStream;
 
 use crate::{

@@ -10,7 +10,6 @@ use std::{
 };
 
 use allod::runtime::{control::build_router, daemon::Daemon};
-use allod_core::limits::{BODY_MAX_BYTES, IMPORT_MAX_BYTES, REQUEST_HEAD_MAX_BYTES, WATCHERS_MAX};
 use allod_daemon::server::socket::{ClientLimits, Socket, serve};
 use allod_platform::{
     home::{User, own_user},
@@ -19,6 +18,9 @@ use allod_platform::{
 use allod_protocol::{
     model::time::Timestamp,
     step::command::{PeerState, PeerView},
+};
+use allod_runtime::limits::{
+    BODY_MAX_BYTES, IMPORT_MAX_BYTES, REQUEST_HEAD_MAX_BYTES, WATCHERS_MAX,
 };
 use http_body_util::BodyExt;
 use serde_json::{Value, json};

@@ -7,9 +7,9 @@ use std::{
 };
 
 use allod_api::Text;
-use allod_core::event_buffer::EventBuffer;
 use allod_messages::{Messages, plain};
 use allod_protocol::step::command::EventKind;
+use allod_runtime::event_buffer::EventBuffer;
 
 /// Prints how to unlock the node and keep it running, and then announces each ask.
 pub async fn print_notices(

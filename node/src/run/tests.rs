@@ -3,15 +3,14 @@
 use std::{collections::BTreeMap, fs, path::Path, sync::Arc, time::Duration};
 
 use allod::runtime::daemon::network::network_config;
-use allod_app::pairing::routes::LastViews;
-use allod_core::kind::ConfiguredKind;
 use allod_crypto::ProtectionKind;
-use allod_home::{
+use allod_data_folder::{
     RestoreOptions,
     config::{FORMAT, Settings},
     restore,
     vault_file::{self, VaultSecret},
 };
+use allod_handlers::pairing::routes::LastViews;
 use allod_network::NetworkCommand;
 use allod_protocol::{
     model::{
@@ -25,6 +24,7 @@ use allod_protocol::{
         store::StoreFault,
     },
 };
+use allod_runtime::kind::ConfiguredKind;
 use serde_json::Value;
 use strum::IntoEnumIterator;
 use tokio::{
@@ -112,7 +112,7 @@ async fn a_second_daemon_is_refused_with_the_process_of_the_first() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_home_of_an_older_program_is_refused_untouched() {
     let home = TestHome::new(None);
-    let settings = home.dir().join(allod_home::config::FILE);
+    let settings = home.dir().join(allod_data_folder::config::FILE);
     let text = fs::read_to_string(&settings)
         .unwrap()
         .replace(&format!("format = {FORMAT}"), "format = 7");
@@ -126,7 +126,7 @@ async fn a_home_of_an_older_program_is_refused_untouched() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_home_of_a_newer_program_is_refused_untouched() {
     let home = TestHome::new(None);
-    let settings = home.dir().join(allod_home::config::FILE);
+    let settings = home.dir().join(allod_data_folder::config::FILE);
     let text = fs::read_to_string(&settings)
         .unwrap()
         .replace(&format!("format = {FORMAT}"), "format = 999\nfleet = true");
@@ -218,7 +218,7 @@ async fn a_restarted_node_listens_where_it_did() {
 async fn settings_that_name_another_engine_are_told_from_damage() {
     let home = TestHome::new(None);
     stopped(home.start(&script(), None).await).await;
-    let file = home.dir().join(allod_home::config::FILE);
+    let file = home.dir().join(allod_data_folder::config::FILE);
     let settings = fs::read_to_string(&file).unwrap();
     let found = allod_store::EngineName::default();
     fs::write(
@@ -332,7 +332,7 @@ async fn a_vault_that_is_gone_or_damaged_is_said_to_be() {
 
     fs::write(
         &vault,
-        vec![0; usize::try_from(allod_core::limits::VAULT_MAX_BYTES).unwrap() + 1],
+        vec![0; usize::try_from(allod_runtime::limits::VAULT_MAX_BYTES).unwrap() + 1],
     )
     .unwrap();
     assert_eq!(
@@ -378,8 +378,8 @@ fn the_catalogues_cover_what_the_node_and_its_doctor_say() {
     for lang in Lang::iter() {
         let messages = Messages::of(lang);
         let sources = concat!(
-            include_str!("../../daemon/src/doctor.rs"),
-            include_str!("../../home/src/doctor.rs")
+            include_str!("../../core/daemon/src/doctor.rs"),
+            include_str!("../../core/data-folder/src/doctor.rs")
         );
         let checks = sources
             .split('"')
@@ -590,7 +590,7 @@ async fn a_change_of_the_passphrase_comes_to_its_end_also_if_its_caller_hangs_up
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restored_home_is_the_one_that_was_backed_up_and_misses_its_store() {
     let home = TestHome::new(None);
-    let settings = home.dir().join(allod_home::config::FILE);
+    let settings = home.dir().join(allod_data_folder::config::FILE);
     fs::write(
         &settings,
         fs::read_to_string(&settings)
@@ -698,7 +698,7 @@ async fn a_retired_home_looks_locked_to_background_work_and_not_to_its_owner() {
     let node = Arc::clone(daemon.node());
     let api = allod_daemon::build_api(
         node,
-        allod_core::computer::COMPUTER,
+        allod_runtime::computer::COMPUTER,
         allod_daemon::hooks::HOOKS,
         Default::default(),
     );

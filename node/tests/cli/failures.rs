@@ -7,10 +7,10 @@ mod rows;
 
 use std::path::PathBuf;
 
-use allod_core::failure::Failure;
 use allod_harness::{Engine, World};
 use allod_messages::{Message, english};
 use allod_protocol::model::refusal::Fact;
+use allod_runtime::failure::Failure;
 use serde_json::{Value, json};
 
 use self::rows::{

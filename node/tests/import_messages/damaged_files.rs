@@ -5,10 +5,10 @@ use std::{collections::HashSet, fs, path::PathBuf};
 
 use Type::{Bytes, Decimal, Integer, Text};
 use allod_api::file_format::Format;
-use allod_core::failure::Failure;
 use allod_formats::import::{self, Hints, ImportError, Imported, JsonFault, LooksLike, Reason};
 use allod_messages::{Lang, Message, Messages};
 use allod_protocol::model::{path::Kind, value::Type};
+use allod_runtime::failure::Failure;
 use proptest::prelude::*;
 
 use crate::{holds, kind, lacks, paths, value};

@@ -3,7 +3,7 @@
 mod ambiguous_tables;
 mod contacts;
 mod damaged_files;
-#[path = "../../formats/tests/import/inspect.rs"]
+#[path = "../../modules/imports/formats/tests/import/inspect.rs"]
 mod inspect;
 mod json;
 mod tables;

@@ -4,7 +4,6 @@ use std::io::Cursor;
 
 use allod_api::file_format::Format;
 use allod_client::Client;
-use allod_core::failure::Failure;
 use allod_finance::{offer, payee};
 use allod_formats::{
     import::{
@@ -20,6 +19,7 @@ use allod_protocol::model::{
     time::Timestamp,
     value::{Type, Value},
 };
+use allod_runtime::failure::Failure;
 use allod_text::json;
 use strum::IntoEnumIterator;
 use tokio::io::AsyncReadExt;
@@ -89,7 +89,7 @@ pub fn label(bytes: &[u8]) {
 /// A recovery sheet. It names only a few relays, whatever its size.
 pub fn sheet(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
-    let sheet = allod_core::recovery_sheet::RecoverySheet::parse(&text);
+    let sheet = allod_runtime::recovery_sheet::RecoverySheet::parse(&text);
     assert!(sheet.relays.len() <= 6 && sheet.words.len() <= text.len());
 }
 
@@ -290,7 +290,7 @@ pub fn mcp(bytes: &[u8]) {
         .build()
         .expect("a runtime");
     let (output, mut written) = tokio::io::duplex(1 << 16);
-    let client = Client::detached(allod_core::computer::COMPUTER);
+    let client = Client::detached(allod_runtime::computer::COMPUTER);
     let mut lines = String::new();
     let serving = allod_cli::serve_mcp(client, (Cursor::new(bytes.to_vec()), output));
     let (_, read) =

@@ -1,6 +1,5 @@
 //! A fuzz target for the frames that a compromised reader process could send to the node.
 
-use allod_core::failure::Failure;
 use allod_formats::import::{
     confined::{self, RECORDS},
     document::{self, DOCUMENT_JOB, DocumentFile},
@@ -8,6 +7,7 @@ use allod_formats::import::{
     opening::{self, OPEN_JOB, Opened},
 };
 use allod_protocol::model::limits::FIELDS_PER_RECORD_MAX;
+use allod_runtime::failure::Failure;
 
 /// The file of which the child may ask for parts.
 const FILE: &[u8] = b"Date;Label;Amount\n2024-01-15;Rent;-26,99\n";

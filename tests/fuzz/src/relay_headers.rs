@@ -1,7 +1,7 @@
 //! The fuzz target for the headers that only a relay parses.
 
-use allod_core::relay::{allowance_proof::AllowanceProof, credentials::Credentials};
 use allod_protocol::model::relay::RelayUrl;
+use allod_runtime::relay::{allowance_proof::AllowanceProof, credentials::Credentials};
 
 /// The headers with proofs, counters and passes: each reads back as it is written, and a pass holds
 /// at one relay only.

@@ -1,7 +1,7 @@
 //! What the new device of a move reads, and the key that the old one is given.
 
-use allod_core::relocation::copy::FetchedCopy;
 use allod_protocol::operations::relocation::{MoveCode, MoveKey};
+use allod_runtime::relocation::copy::FetchedCopy;
 
 /// The code and the key of a move, and whatever its relay may hand out as a mark or a copy.
 pub fn relocation(bytes: &[u8]) {

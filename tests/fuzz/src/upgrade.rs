@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use allod_core::memory_store::MemoryStore;
 use allod_crypto::{Protection, Vault};
 use allod_protocol::{
     model::time::{Now, Timestamp},
@@ -11,6 +10,7 @@ use allod_protocol::{
         tx::seal_row,
     },
 };
+use allod_runtime::memory_store::MemoryStore;
 use allod_sim::rng::TestRng;
 use allod_upgrade::{Context, Upgrade};
 

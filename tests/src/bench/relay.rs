@@ -9,10 +9,10 @@ mod load;
 
 use std::{net::TcpListener, path::PathBuf, process::Command, sync::Arc, time::Duration};
 
-use allod_core::domain_file::format_key;
 use allod_harness::{BackgroundCommand, relay::seller_key};
 use allod_protocol::model::{relay::RelayUrl, time::Timestamp};
 use allod_relay::{BoardFilter, Config, Internet, Outside, Relay};
+use allod_runtime::domain_file::format_key;
 use futures::{FutureExt, future::BoxFuture};
 
 use super::{machine, node::Dir};

@@ -55,7 +55,7 @@ fn each_label_that_a_page_quotes_is_in_the_catalogue_of_its_language() {
     let spaced = |text: &str| Vec::from_iter(text.split_whitespace()).join(" ");
     let mut unknown = Vec::new();
     for lang in LANGUAGES {
-        let mut catalogues = files_in("node/messages/catalogues");
+        let mut catalogues = files_in("node/core/messages/catalogues");
         catalogues.retain(|file| file.to_string_lossy().ends_with(&format!("{lang}.ftl")));
         let source = String::from_iter(catalogues.iter().map(|file| read(file)));
 

@@ -39,32 +39,32 @@ pub const CRATES: [&str; 29] = [
     "crypto",
     "protocol",
     "node",
-    "node/api",
-    "node/app",
-    "node/cli",
-    "node/client",
-    "node/company",
-    "node/connect",
-    "node/core",
-    "node/daemon",
-    "node/filing",
-    "node/finance",
-    "node/formats",
-    "node/home",
-    "node/imports",
+    "node/core/api",
+    "node/core/handlers",
+    "node/ui/cli",
+    "node/core/client",
+    "node/modules/shop/logic",
+    "node/system/connect",
+    "node/core/runtime",
+    "node/core/daemon",
+    "node/modules/imports/filing",
+    "node/modules/household/finance",
+    "node/modules/imports/formats",
+    "node/core/data-folder",
+    "node/modules/imports/logic",
     "node/library",
-    "node/mail",
+    "node/modules/household/mail",
     "node/relay",
-    "node/messages",
-    "node/network",
-    "node/page",
-    "node/person",
-    "node/platform",
-    "node/qr",
-    "node/search",
-    "node/store",
-    "node/text",
-    "node/upgrade",
+    "node/core/messages",
+    "node/system/network",
+    "node/ui/page",
+    "node/modules/household/logic",
+    "node/system/platform",
+    "node/system/qr",
+    "node/core/search",
+    "node/core/store",
+    "node/system/text",
+    "node/core/upgrade",
 ];
 
 /// Our crates and the libraries that read files, speak mail or write PDF.
@@ -173,7 +173,7 @@ fn the_core_needs_no_file_reader_mail_or_pdf_library() {
         "allod",
         "allod-api",
         "allod-client",
-        "allod-core",
+        "allod-runtime",
         "allod-store",
     ] {
         let wrong = compiled_for(package, &FILES_AND_MAIL);
@@ -183,7 +183,7 @@ fn the_core_needs_no_file_reader_mail_or_pdf_library() {
 
 #[test]
 fn a_node_inside_another_program_needs_no_page_commands_or_household_features() {
-    let extras = ["allod-cli", "allod-page", "allod-person"];
+    let extras = ["allod-cli", "allod-page", "allod-household"];
     assert_eq!(compiled_for("allod-node", &extras), extras);
 
     let wrong = compiled_for("allod", &extras);
@@ -193,7 +193,7 @@ fn a_node_inside_another_program_needs_no_page_commands_or_household_features() 
 #[test]
 fn the_client_needs_no_server_no_tls_and_no_desktop() {
     let heavy = [
-        "allod-core",
+        "allod-runtime",
         "allod-messages",
         "axum",
         "libp2p",

@@ -6,12 +6,12 @@ use allod_harness::root;
 
 use super::layers::code_and_modules;
 
-/// The modules of `node/page` that a phone's build leaves out.
+/// The modules of `node/ui/page` that a phone's build leaves out.
 const OF_COMPUTERS: [&str; 2] = ["computer", "server"];
 
 #[test]
 fn no_screen_of_a_phone_names_an_operation_for_computers() {
-    let api = code_of(&root().join("node/api/src/lib.rs"), &[]);
+    let api = code_of(&root().join("node/core/api/src/lib.rs"), &[]);
     let operations: Vec<&str> = api
         .split(';')
         .filter(|declaration| declaration.contains("is_for_computers = true"))
@@ -19,7 +19,7 @@ fn no_screen_of_a_phone_names_an_operation_for_computers() {
         .collect();
     assert!(operations.contains(&"ReportBreach"), "{operations:?}");
 
-    for name in ["node/page", "node/phone"] {
+    for name in ["node/ui/page", "node/ui/phone"] {
         let code = code_of(&root().join(name).join("src/lib.rs"), &OF_COMPUTERS);
         let named: Vec<&str> = words(&code)
             .filter(|word| operations.contains(word))

@@ -1,4 +1,4 @@
-//! Only `node/platform` knows an operating system. The unit tests of other crates may know one too.
+//! Only `node/system/platform` knows an operating system. The unit tests of other crates may know one too.
 
 use std::path::Path;
 
@@ -40,7 +40,7 @@ fn only_the_platform_crate_names_an_operating_system() {
         search(&root().join(name).join("src/lib.rs"), &mut found);
         assert_eq!(
             found.is_empty(),
-            name != "node/platform",
+            name != "node/system/platform",
             "{name}:\n{}",
             found.join("\n")
         );

@@ -12,7 +12,6 @@ use std::{
     thread,
 };
 
-use allod_core::backup::ClosedBackup;
 use allod_crypto::{Phrase, Vault};
 use allod_harness::{
     BackgroundCommand, Company, Engine, Node, Postgres, World,
@@ -23,6 +22,7 @@ use allod_harness::{
     pair, until,
 };
 use allod_protocol::step::tx::open_row;
+use allod_runtime::backup::ClosedBackup;
 use serde_json::{Value, json};
 
 const ANA: &str = "ana@post.example";

@@ -18,7 +18,7 @@ fn routes() -> Vec<String> {
     let declared = r#"\.(route|get|post|get_post)\(\s*"\K/[^"]*"#;
     let found = Command::new("grep")
         .args(["-rhzoP", declared])
-        .arg(root().join("node/page/src"))
+        .arg(root().join("node/ui/page/src"))
         .output();
     let found = String::from_utf8(found.unwrap().stdout)
         .unwrap()

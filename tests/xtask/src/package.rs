@@ -29,7 +29,7 @@ const SHIPPED: [(&str, &str); 9] = [
         "share/applications/allod.desktop",
     ),
     (
-        "node/page/src/framework/icon.svg",
+        "node/ui/page/src/framework/icon.svg",
         "share/icons/hicolor/scalable/apps/allod.svg",
     ),
     ("README.md", "share/doc/allod/README.md"),
@@ -41,11 +41,11 @@ const LICENCES: [(&str, &str); 4] = [
     ("LICENSE-MIT", "share/doc/allod/LICENSE-MIT"),
     ("LICENSE-APACHE", "share/doc/allod/LICENSE-APACHE"),
     (
-        "node/finance/src/payee/brands/LICENSE-open.md",
+        "node/modules/household/finance/src/payee/brands/LICENSE-open.md",
         "share/doc/allod/LICENSE-name-suggestion-index",
     ),
     (
-        "node/text/src/address/NOTICE.md",
+        "node/system/text/src/address/NOTICE.md",
         "share/doc/allod/NOTICE-addresses",
     ),
 ];
@@ -64,8 +64,8 @@ const IN_INSTALLER: [&str; 7] = [
     "README.md",
     "LICENSE-MIT",
     "LICENSE-APACHE",
-    "node/finance/src/payee/brands/LICENSE-open.md",
-    "node/text/src/address/NOTICE.md",
+    "node/modules/household/finance/src/payee/brands/LICENSE-open.md",
+    "node/system/text/src/address/NOTICE.md",
 ];
 
 const PATH_QUERIES: [&str; 4] = [

@@ -102,7 +102,7 @@ pub fn require_wasm() -> Done {
     Err(format!("This Rust can't build for WebAssembly.\ntry: rustup target add {WASM}").into())
 }
 
-/// Runs clippy on `node/platform` for Windows and macOS.
+/// Runs clippy on `node/system/platform` for Windows and macOS.
 pub fn lint_platform() -> Done {
     let tools = Tools::of("")?;
     for target in [WINDOWS, MACOS] {

@@ -114,7 +114,7 @@ pub static FULL: &[Group] = &[
     },
     Group {
         name: "systems",
-        about: "Clippy on node/platform for Windows and macOS.",
+        about: "Clippy on node/system/platform for Windows and macOS.",
         tests: &[],
         run: |_| systems::lint_platform(),
     },

@@ -30,9 +30,9 @@ const OF_SHELL: [&str; 6] = [
     "reader.js",
 ];
 const OF_PAGE: [&str; 3] = ["page.js", "style.css", "icon.svg"];
-const SHELL: &str = "node/phone/web";
+const SHELL: &str = "node/ui/phone/web";
 /// The notice for the table of countries, which is in the app.
-const ADDRESS_NOTICE: &str = "node/text/src/address/NOTICE.md";
+const ADDRESS_NOTICE: &str = "node/system/text/src/address/NOTICE.md";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Build {
@@ -137,7 +137,7 @@ fn bindgen() -> Done<PathBuf> {
 fn assemble(modules: &Path, out: &Path) -> Done {
     for (from, names) in [
         (SHELL, &OF_SHELL[..]),
-        ("node/page/src/framework", &OF_PAGE),
+        ("node/ui/page/src/framework", &OF_PAGE),
     ] {
         names.iter().try_for_each(|name| {
             fs::copy(Path::new(from).join(name), modules.join(name)).map(drop)
@@ -147,7 +147,7 @@ fn assemble(modules: &Path, out: &Path) -> Done {
 
     let source = |name: &str| fs::read_to_string(Path::new(SHELL).join(name));
     let catalogue =
-        |lang: &str| fs::read_to_string(format!("node/messages/catalogues/phone.{lang}.ftl"));
+        |lang: &str| fs::read_to_string(format!("node/core/messages/catalogues/phone.{lang}.ftl"));
     let index = with_sentences(&source("index.html")?, &catalogue("en")?, &catalogue("fr")?)?;
     fs::write(out.join("index.html"), &index)?;
     for name in ["icon.png", "manifest.webmanifest", "push.js", "sw.js"] {
@@ -258,9 +258,9 @@ mod tests {
     #[test]
     fn the_shell_has_each_of_its_sentences_in_both_languages() {
         let read = |path: &str| fs::read_to_string(root().join(path)).unwrap();
-        let [english, french] =
-            ["en", "fr"].map(|lang| read(&format!("node/messages/catalogues/phone.{lang}.ftl")));
-        let page = read("node/phone/web/index.html");
+        let [english, french] = ["en", "fr"]
+            .map(|lang| read(&format!("node/core/messages/catalogues/phone.{lang}.ftl")));
+        let page = read("node/ui/phone/web/index.html");
         let filled = with_sentences(&page, &english, &french).unwrap();
         assert_eq!(
             filled.matches("<span lang=\"fr\">").count(),

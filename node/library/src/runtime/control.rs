@@ -2,19 +2,19 @@
 
 use std::sync::Arc;
 
-use allod_app::{
+use allod_daemon::{
+    HasNode, Node, assistants::preferences::Preferences, daily_backups, unsent_revocations,
+};
+use allod_handlers::{
     books, domain, files,
     relocation::{self, Device},
     server::{Api, Hooks, Routes, path_excerpt},
 };
-use allod_company::{customers, mirror, selling, standby::WriterClient};
-use allod_core::{
+use allod_runtime::{
     failure::NodeRefusal,
     request_span::{RequestSpan, Server},
 };
-use allod_daemon::{
-    HasNode, Node, assistants::preferences::Preferences, daily_backups, unsent_revocations,
-};
+use allod_shop::{customers, mirror, selling, standby::WriterClient};
 use axum::{
     Router,
     extract::{MatchedPath, Request},
@@ -30,9 +30,9 @@ use super::extension::Extension;
 #[must_use]
 pub fn routes() -> Routes {
     Routes::from([
-        allod_app::routes(),
+        allod_handlers::routes(),
         allod_daemon::routes(),
-        allod_company::routes(),
+        allod_shop::routes(),
         super::lifecycle::routes(),
         super::limits::routes(),
         super::relocation::routes(),
@@ -59,7 +59,7 @@ pub fn build_router(node: Arc<Node>, extension: &Arc<dyn Extension>) -> (Router,
     let api = allod_daemon::build_api(node, extension.environment(), hooks, extensions);
 
     let Routes { router, entries } = routes().merge(extension.routes());
-    let router = allod_app::server::input::reject_unknown_parameters(router, &entries);
+    let router = allod_handlers::server::input::reject_unknown_parameters(router, &entries);
 
     extension.start(&api);
     if !extension.is_isolated() {
@@ -91,8 +91,8 @@ async fn trace_request(request: Request, next: Next) -> Response {
 fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
     vec![
         Box::pin(domain::check::check_domains_forever(api.clone())),
-        Box::pin(allod_app::devices::sync_devices_forever(api.clone())),
-        Box::pin(allod_app::relay_backup::renew_forever(api.clone())),
+        Box::pin(allod_handlers::devices::sync_devices_forever(api.clone())),
+        Box::pin(allod_handlers::relay_backup::renew_forever(api.clone())),
         Box::pin(relocation::follow_forever(api.clone())),
         Box::pin(daily_backups::schedule::run_daily_backups(api.clone())),
         Box::pin(unsent_revocations::follow_deliveries(api.clone())),
@@ -101,7 +101,7 @@ fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
         Box::pin(mirror::start(api.clone())),
         Box::pin(customers::indexing::follow_forever(api.clone())),
         Box::pin(selling::background::sell_forever(api.clone())),
-        Box::pin(allod_company::codes::follow_relay_limits(api.clone())),
+        Box::pin(allod_shop::codes::follow_relay_limits(api.clone())),
         Box::pin(allod_daemon::shard_addresses::announce_addresses(
             Arc::clone(api.node()),
         )),
@@ -111,14 +111,14 @@ fn background_tasks(api: &Api) -> Vec<BoxFuture<'static, ()>> {
     ]
 }
 
-async fn no_route(uri: Uri) -> allod_app::server::ApiError {
+async fn no_route(uri: Uri) -> allod_handlers::server::ApiError {
     NodeRefusal::NoRoute {
         path: path_excerpt(&uri),
     }
     .into()
 }
 
-async fn no_method(uri: Uri) -> allod_app::server::ApiError {
+async fn no_method(uri: Uri) -> allod_handlers::server::ApiError {
     NodeRefusal::NoMethod {
         path: path_excerpt(&uri),
     }

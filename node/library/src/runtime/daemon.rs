@@ -20,19 +20,7 @@ use std::{
     time::Duration,
 };
 
-use allod_app::server::Api;
 use allod_client::Client;
-use allod_company::gateway::{self, listener::Listener};
-use allod_core::{
-    computer::COMPUTER,
-    event_buffer::EventBuffer,
-    failure::{Failure, NodeRefusal},
-    kind::ConfiguredKind,
-    lease::{Lease, ShardEnd},
-    limits::{NETWORK_EVENTS_MAX, PREDECESSOR_TIMEOUT},
-    relay::client_pool::ClientPool,
-    system::wait_for_flag,
-};
 use allod_daemon::{
     LISTENING_WITHIN, MakeOpener, Node,
     background::Background,
@@ -46,11 +34,12 @@ use allod_daemon::{
         system_proxy,
     },
 };
-use allod_home::{
+use allod_data_folder::{
     clock::{self, Clock},
     config::{GatewaySettings, Settings, normalize_announced},
     init, relocation,
 };
+use allod_handlers::server::Api;
 use allod_network::NetworkCommand;
 use allod_platform::{
     file::display_path,
@@ -61,6 +50,17 @@ use allod_platform::{
 use allod_protocol::{
     model::refusal::Refusal, operations::takeover::ShardPlace, step::store::StoreFault,
 };
+use allod_runtime::{
+    computer::COMPUTER,
+    event_buffer::EventBuffer,
+    failure::{Failure, NodeRefusal},
+    kind::ConfiguredKind,
+    lease::{Lease, ShardEnd},
+    limits::{NETWORK_EVENTS_MAX, PREDECESSOR_TIMEOUT},
+    relay::client_pool::ClientPool,
+    system::wait_for_flag,
+};
+use allod_shop::gateway::{self, listener::Listener};
 use futures::future::OptionFuture;
 use tokio::{
     sync::{Mutex, mpsc, oneshot},

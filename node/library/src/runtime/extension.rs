@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use allod_api::LimitKind;
-use allod_app::server::{Api, Hooks, Routes};
 use allod_client::Direct;
-use allod_core::{computer::COMPUTER, system::Environment};
 use allod_daemon::assistants::preferences::Preferences;
+use allod_handlers::server::{Api, Hooks, Routes};
 use allod_messages::{Lang, locale::Locale};
+use allod_runtime::{computer::COMPUTER, system::Environment};
 use axum::Router;
 use futures::future::BoxFuture;
 use zeroize::Zeroizing;

@@ -7,27 +7,27 @@ use allod_api::{
     PeerCounts, ProblemJson, ProtectionJson, RunDoctor, Secret, ShowStatus, StatusJson, Stop,
     StoppedJson, StoreJson, Time, Unlock, VaultJson, VaultProtection, VaultState, Word,
 };
-use allod_app::{
-    pairing::{check_ins::Previews, routes::LastViews},
-    peers::problem_json,
-    server::{Api, Reply, Routes, bad_parameter},
-};
-use allod_core::{
-    disk_space::DiskSpace,
-    doctor::Check,
-    failure::{Failure, NodeRefusal},
-};
 use allod_daemon::{
     HasNode, Node, doctor,
     handle::StoreState,
     server::{gate::InternalRequest, socket::GatewayUrl},
 };
-use allod_home::{revocation_mark, vault_file::VaultSecret};
+use allod_data_folder::{revocation_mark, vault_file::VaultSecret};
+use allod_handlers::{
+    pairing::{check_ins::Previews, routes::LastViews},
+    peers::problem_json,
+    server::{Api, Reply, Routes, bad_parameter},
+};
 use allod_messages::doctor::report;
 use allod_platform::process;
 use allod_protocol::{
     model::refusal::Code,
     step::command::{self, StatusView},
+};
+use allod_runtime::{
+    disk_space::DiskSpace,
+    doctor::Check,
+    failure::{Failure, NodeRefusal},
 };
 use allod_store::postgres::PostgresStore;
 use axum::Extension;
@@ -125,7 +125,7 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
             bytes: store.size_bytes,
         },
         rss_bytes: process::resident_bytes(),
-        index_bytes: allod_app::index::peek(&api, allod_search::Index::size_bytes),
+        index_bytes: allod_handlers::index::peek(&api, allod_search::Index::size_bytes),
         process: std::process::id(),
         role: Word::parse(node.lease.role()),
         shard: node.shard.as_ref().map_or(0, |shard| shard.number()),
@@ -250,8 +250,8 @@ async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
         node.lock().await?;
         api.state::<LastViews>().clear();
         api.state::<Previews>().clear();
-        allod_app::books::wipe(&api).await;
-        allod_company::customers::indexing::wipe(&api).await;
+        allod_handlers::books::wipe(&api).await;
+        allod_shop::customers::indexing::wipe(&api).await;
         extension_of(&api).clear_personal_data(&api).await;
         Ok(())
     });
@@ -303,9 +303,9 @@ async fn unlock(
 pub(super) fn wake_features(api: &Api) {
     extension_of(api).wake(api);
     allod_daemon::daily_backups::schedule::wake(api);
-    allod_app::files::wake_cleanup(api);
-    allod_company::customers::indexing::wake(api);
-    tokio::spawn(allod_app::books::warm_up(api.clone()));
+    allod_handlers::files::wake_cleanup(api);
+    allod_shop::customers::indexing::wake(api);
+    tokio::spawn(allod_handlers::books::warm_up(api.clone()));
 }
 
 /// Changes the vault's passphrase, or removes it if the request has no new one. If the page keeps
@@ -341,7 +341,8 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
 /// shard's lease.
 async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     let mut checks = doctor::examine(api.node()).await;
-    let defences = allod_core::computer::blocking(|| Ok(allod_home::doctor::examine_defences()));
+    let defences =
+        allod_runtime::computer::blocking(|| Ok(allod_data_folder::doctor::examine_defences()));
     checks.extend(defences.await?);
     if extension_of(&api).is_replaced() {
         checks.push(Check::problem("node", "status-replaced"));
@@ -352,19 +353,19 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     }
 
     if api.node().lease.confirm().is_ok() {
-        checks.extend(allod_company::mirror::routes::check_mirror(&api).await);
+        checks.extend(allod_shop::mirror::routes::check_mirror(&api).await);
         if api.is_company() {
             // The checks above have already named a lock or an unreadable store.
-            let company_checks = allod_company::checks::run_checks(&api).await;
+            let company_checks = allod_shop::checks::run_checks(&api).await;
             checks.extend(company_checks.unwrap_or_default());
-            checks.extend(allod_company::sign_test::check_for_doctor(&api).await);
-            checks.extend(allod_company::checkout::check_checkout(&api).await);
+            checks.extend(allod_shop::sign_test::check_for_doctor(&api).await);
+            checks.extend(allod_shop::checkout::check_checkout(&api).await);
         } else {
             checks.extend(allod_daemon::daily_backups::routes::check_backups(&api).await);
         }
 
         checks.extend(super::limits::check_limits(&api).await);
-        checks.extend(allod_company::review::check_review(&api).await);
+        checks.extend(allod_shop::review::check_review(&api).await);
     }
     Ok(report(checks))
 }

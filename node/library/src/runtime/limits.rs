@@ -2,13 +2,13 @@
 //! mail and the index.
 
 use allod_api::{Items, LimitJson, LimitKind, ListLimits};
-use allod_app::{
+use allod_daemon::HasNode;
+use allod_handlers::{
     index,
     server::{Api, Reply, Routes},
 };
-use allod_core::{doctor::Check, failure::Failure};
-use allod_daemon::HasNode;
 use allod_protocol::step::command;
+use allod_runtime::{doctor::Check, failure::Failure};
 use allod_search::Index;
 
 use super::extension::extension_of;

@@ -6,15 +6,15 @@ use std::{
 };
 
 use allod_api::{DownloadRelocation, Secret};
-use allod_app::{
+use allod_crypto::ProtectionKind;
+use allod_daemon::{HasNode, server::system_proxy};
+use allod_data_folder::backup::backup_file_failure;
+use allod_handlers::{
     relocation::{self, Device},
     server::{Api, Reply, Routes},
 };
-use allod_core::{failure::NodeRefusal, relocation::copy::CarriedSettings, system::BoxFuture};
-use allod_crypto::ProtectionKind;
-use allod_daemon::{HasNode, server::system_proxy};
-use allod_home::backup::backup_file_failure;
 use allod_protocol::model::relay::{Proxy, RelayUrl};
+use allod_runtime::{failure::NodeRefusal, relocation::copy::CarriedSettings, system::BoxFuture};
 use axum::{
     body::Body,
     http::header::{CONTENT_LENGTH, CONTENT_TYPE},
@@ -52,7 +52,7 @@ impl Device for Computer {
     }
 
     fn carried_settings(&self, api: &Api) -> Reply<CarriedSettings> {
-        allod_home::relocation::carried_settings(api.home(), system_proxy::socks_to_save())
+        allod_data_folder::relocation::carried_settings(api.home(), system_proxy::socks_to_save())
     }
 
     fn system_proxy(&self, relay: &RelayUrl) -> Option<Proxy> {

@@ -3,7 +3,7 @@
 
 use std::{sync::Arc, time::Duration};
 
-use allod_core::{
+use allod_runtime::{
     computer::HttpClient,
     failed_path::FailedPath,
     http_client::{HttpCall, Reach, Route},

@@ -1,11 +1,11 @@
 //! The routes by which a company files and withdraws its cards and deletes openings, and a scanner
 //! fetches a card.
 
-use allod_core::relay::json::{MAILBOXES_PER_CALL_MAX, Opened, WithdrawCardsRequest, from_hex};
 use allod_protocol::{
     model::{limits::FILED_CARD_MAX_BYTES, relay::MailboxName},
     wire::card::{CardAddress, FiledCard},
 };
+use allod_runtime::relay::json::{MAILBOXES_PER_CALL_MAX, Opened, WithdrawCardsRequest, from_hex};
 use hyper::body::Incoming;
 use serde_json::json;
 

@@ -13,8 +13,8 @@ use std::{
     time::Duration,
 };
 
-use allod_core::open_metrics::{CONTENT_TYPE, Metrics};
 use allod_platform::locked;
+use allod_runtime::open_metrics::{CONTENT_TYPE, Metrics};
 use axum::{
     body::Body,
     http::{HeaderValue, Method, Request, Response, StatusCode, header},

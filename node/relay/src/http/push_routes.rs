@@ -1,7 +1,7 @@
 //! The routes by which a mailbox's owner asks to be woken (`docs/protocol/reach.md` §27.5).
 
-use allod_core::relay::json::PushSubscription;
 use allod_protocol::model::relay::MailboxName;
+use allod_runtime::relay::json::PushSubscription;
 use hyper::body::Incoming;
 use serde_json::json;
 

@@ -6,11 +6,11 @@ use std::{
     time::Duration,
 };
 
-use allod_core::relay::json::{
+use allod_protocol::model::relay::MailboxName;
+use allod_runtime::relay::json::{
     MAILBOXES_PER_CALL_MAX, ReadRequest, ReadResponse, ReaderRequest, TRACKED_PER_CALL_MAX,
     WAIT_MAX_S,
 };
-use allod_protocol::model::relay::MailboxName;
 use tokio::time::{Instant, timeout_at};
 
 use super::{

@@ -2,14 +2,6 @@
 
 use std::sync::Arc;
 
-use allod_core::relay::{
-    allowance_proof::{self, AllowanceProof},
-    credentials::Credentials,
-    json::{
-        BACKUP_MAX_BYTES, Backup, BackupVersion, MAILBOXES_PER_CALL_MAX, OpenRequest, Opened,
-        Posted, RefusedMailboxes, RelayInfo, ReserveRequest, StoredVersion, from_hex,
-    },
-};
 use allod_protocol::{
     model::{
         limits::{OFFER_MAX_BYTES, POST_MAX_BYTES},
@@ -19,6 +11,14 @@ use allod_protocol::{
     peer::domain::CheckResult,
     step::effect::Urgency,
     wire::post::Post,
+};
+use allod_runtime::relay::{
+    allowance_proof::{self, AllowanceProof},
+    credentials::Credentials,
+    json::{
+        BACKUP_MAX_BYTES, Backup, BackupVersion, MAILBOXES_PER_CALL_MAX, OpenRequest, Opened,
+        Posted, RefusedMailboxes, RelayInfo, ReserveRequest, StoredVersion, from_hex,
+    },
 };
 use axum::http::{HeaderMap, Method, Request};
 use data_encoding::{BASE64, HEXLOWER};

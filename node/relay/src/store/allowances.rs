@@ -1,6 +1,6 @@
 //! The allowances that the operator has given to companies' keys.
 
-use allod_core::relay::allowance_proof::AllowanceProof;
+use allod_runtime::relay::allowance_proof::AllowanceProof;
 use rusqlite::params;
 
 use super::ledger::Ledger;

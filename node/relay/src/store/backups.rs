@@ -5,8 +5,8 @@
 //! to grow, and a replacement that fits there is taken whatever others have stored since. So nobody
 //! can stop a person from replacing a backup that holds what she has deleted.
 
-use allod_core::relay::json::{BACKUP_MAX_BYTES, BackupVersion};
 use allod_protocol::model::relay::MailboxName;
+use allod_runtime::relay::json::{BACKUP_MAX_BYTES, BackupVersion};
 use rusqlite::params;
 
 use super::ledger::{Ledger, to_sql_millis};

@@ -6,11 +6,11 @@
 
 use std::cmp::Ordering;
 
-use allod_core::relay::json::{BoardPage, PAGE_MAX};
 use allod_protocol::model::{
     codec::Coded,
     relay::{Board, QuoteRequestId},
 };
+use allod_runtime::relay::json::{BoardPage, PAGE_MAX};
 use data_encoding::HEXLOWER;
 use rusqlite::{Params, params};
 

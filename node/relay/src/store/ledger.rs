@@ -7,12 +7,12 @@ use std::{
     time::Duration,
 };
 
-use allod_core::relay::json::Item;
 use allod_platform::{disk, file, rng};
 use allod_protocol::model::{
     relay::{MailboxName, RelayUrl},
     time::Timestamp,
 };
+use allod_runtime::relay::json::Item;
 use allod_text::sender_names::registered_domain;
 use rand_core::Rng as _;
 use rusqlite::{Connection, OptionalExtension, Params, Row, params, types::FromSql};

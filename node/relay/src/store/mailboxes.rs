@@ -1,10 +1,10 @@
 //! Opens and closes mailboxes, and posts to them.
 
-use allod_core::relay::json::Item;
 use allod_protocol::{
     model::{relay::MailboxName, time::Timestamp},
     wire::post::{Post, Quote},
 };
+use allod_runtime::relay::json::Item;
 use data_encoding::{BASE64, HEXLOWER};
 use rusqlite::params;
 

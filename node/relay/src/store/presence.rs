@@ -7,8 +7,8 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_core::relay::json::{Presence, PresenceReport, TRACKED_PER_CALL_MAX};
 use allod_protocol::model::{relay::MailboxName, time::Timestamp};
+use allod_runtime::relay::json::{Presence, PresenceReport, TRACKED_PER_CALL_MAX};
 use data_encoding::HEXLOWER;
 use tokio::sync::Notify;
 

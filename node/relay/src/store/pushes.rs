@@ -6,8 +6,8 @@
 
 use std::time::Duration;
 
-use allod_core::relay::json::PushSubscription;
 use allod_protocol::model::relay::MailboxName;
+use allod_runtime::relay::json::PushSubscription;
 use rusqlite::params;
 
 use super::ledger::{Ledger, to_sql_millis};

@@ -10,9 +10,9 @@
 
 use std::{collections::HashMap, sync::Arc};
 
-use allod_core::relay::json::{PresenceReport, ReadResponse, ReaderState};
 use allod_platform::rng;
 use allod_protocol::model::relay::MailboxName;
+use allod_runtime::relay::json::{PresenceReport, ReadResponse, ReaderState};
 use rand_core::Rng as _;
 use tokio::sync::Notify;
 

@@ -1,7 +1,7 @@
 //! Makes the answer to a read, in which no mailbox can crowd out another.
 
-use allod_core::relay::json::{ANSWER_BODIES_BYTES, Item, MailboxPage, ReadResponse};
 use allod_protocol::model::relay::MailboxName;
+use allod_runtime::relay::json::{ANSWER_BODIES_BYTES, Item, MailboxPage, ReadResponse};
 use data_encoding::HEXLOWER;
 use rusqlite::params;
 

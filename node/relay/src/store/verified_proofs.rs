@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use allod_core::relay::allowance_proof::AllowanceProof;
+use allod_runtime::relay::allowance_proof::AllowanceProof;
 
 /// The last proof that was verified for each key with an allowance. A company shows the same one
 /// with every call of a day.

@@ -1,13 +1,13 @@
 //! What an allowance gives to a company, and to nobody else.
 
-use allod_core::relay::{
-    allowance_proof::{AllowanceProof, HEADER},
-    json::RelayInfo,
-};
 use allod_protocol::{
     model::relay::MailboxName,
     peer::company_key::RELAY_DOMAIN,
     wire::frame::{Frame, LinkEnd, Part},
+};
+use allod_runtime::relay::{
+    allowance_proof::{AllowanceProof, HEADER},
+    json::RelayInfo,
 };
 
 use super::{

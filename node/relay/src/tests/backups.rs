@@ -1,6 +1,6 @@
 //! Backups, and the budget that they have to themselves.
 
-use allod_core::relay::json::{BACKUP_MAX_BYTES, BackupVersion};
+use allod_runtime::relay::json::{BACKUP_MAX_BYTES, BackupVersion};
 use data_encoding::BASE64;
 
 use super::{

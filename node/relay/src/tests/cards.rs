@@ -1,16 +1,16 @@
 //! Cards and openings through the port, with the client that nodes use.
 
-use allod_core::{
+use allod_protocol::wire::{
+    card::{CardContent, Filing},
+    post::Post,
+};
+use allod_runtime::{
     computer::COMPUTER,
     relay::{
         client::{RelayClient, RelayError},
         credentials::Credentials,
         json::ProblemCode,
     },
-};
-use allod_protocol::wire::{
-    card::{CardContent, Filing},
-    post::Post,
 };
 
 use super::{

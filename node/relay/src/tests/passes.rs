@@ -1,7 +1,7 @@
 //! Passes and counters as a caller shows them, and requests that a neighbour holds open.
 
-use allod_core::relay::credentials::Credentials;
 use allod_protocol::model::pass::{Pass, PassId};
+use allod_runtime::relay::credentials::Credentials;
 
 use super::{
     posts::{key, relayed, secret},

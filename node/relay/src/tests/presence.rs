@@ -1,6 +1,6 @@
 //! Tracking whether somebody reads a mailbox.
 
-use allod_core::relay::json::{Presence, TRACKED_PER_CALL_MAX};
+use allod_runtime::relay::json::{Presence, TRACKED_PER_CALL_MAX};
 
 use super::{
     posts::{frame, secret},

@@ -2,9 +2,9 @@
 
 use std::{sync::Arc, time::Duration};
 
-use allod_core::http_client::Reach;
 use allod_platform::locked;
 use allod_protocol::model::relay::MailboxSecret;
+use allod_runtime::http_client::Reach;
 use aws_lc_rs::signature::{ECDSA_P256_SHA256_FIXED, UnparsedPublicKey};
 use data_encoding::BASE64URL_NOPAD;
 use serde_json::{Value, json};

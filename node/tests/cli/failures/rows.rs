@@ -1,7 +1,7 @@
 //! The table of failures, each with its command, its setting and its expected error.
 
-use allod_core::failure::{Failure, NodeRefusal};
 use allod_protocol::model::{refusal::Refusal, time::Timestamp};
+use allod_runtime::failure::{Failure, NodeRefusal};
 
 /// The state of the home when the command runs.
 pub enum Setting {

@@ -12,16 +12,6 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_core::{
-    computer::COMPUTER,
-    lease::Lease,
-    relay::{
-        allowance_proof::AllowanceProof,
-        client::RelayClient,
-        client_pool::ClientPool,
-        courier::{self, Order, PENDING_EVENTS_MAX},
-    },
-};
 use allod_crypto::{SigningIdentity, sha256};
 use allod_harness::BackgroundCommand;
 use allod_protocol::{
@@ -37,6 +27,16 @@ use allod_protocol::{
     wire::post::Post,
 };
 use allod_relay::{Allowance, Operator};
+use allod_runtime::{
+    computer::COMPUTER,
+    lease::Lease,
+    relay::{
+        allowance_proof::AllowanceProof,
+        client::RelayClient,
+        client_pool::ClientPool,
+        courier::{self, Order, PENDING_EVENTS_MAX},
+    },
+};
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::{

@@ -124,7 +124,7 @@ fn a_shop_follows_its_customers_in_typescript() {
 
 /// Builds the example in Rust, and returns its program.
 fn build_rust_example() -> PathBuf {
-    source("node/client/examples/follow_customers.rs");
+    source("node/core/client/examples/follow_customers.rs");
     let mut cargo = Command::new(env!("CARGO"));
     cargo.args(["build", "--package", "allod-client"]);
     cargo.args(["--example", "follow_customers", "--message-format", "json"]);

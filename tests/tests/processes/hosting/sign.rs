@@ -26,7 +26,7 @@ fn findings(shop: &Node, command: &str) -> (i32, Vec<String>) {
 
 /// Lays out the app's real page beside stand-ins for its files, compressed as a release is.
 fn write_app(folder: &Path) {
-    let page = fs::read_to_string(root().join("node/phone/web/index.html")).unwrap();
+    let page = fs::read_to_string(root().join("node/ui/phone/web/index.html")).unwrap();
     let files = folder.join(VERSION);
     fs::create_dir_all(&files).unwrap();
     fs::write(folder.join("index.html"), page.replace("VERSION", VERSION)).unwrap();

@@ -2,18 +2,18 @@
 
 use std::path::Path;
 
-use allod_core::{
-    failure::{Failure, NodeRefusal},
-    kind::ConfiguredKind,
-    limits::SHUTDOWN_TIMEOUT,
-};
 use allod_daemon::listen_failure;
-use allod_home::{
+use allod_data_folder::{
     config::{Ports, Settings},
     disk_reserve::DiskReserve,
 };
 use allod_network::{NetworkCommand, NetworkConfig, StartError};
 use allod_platform::{home::WithPath, rng};
+use allod_runtime::{
+    failure::{Failure, NodeRefusal},
+    kind::ConfiguredKind,
+    limits::SHUTDOWN_TIMEOUT,
+};
 use tokio::{
     runtime::Handle,
     sync::{mpsc, oneshot},

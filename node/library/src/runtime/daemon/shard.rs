@@ -3,14 +3,8 @@
 
 use std::{path::Path, sync::Arc, time::Duration};
 
-use allod_core::{
-    computer::blocking,
-    failure::{Failure, NodeRefusal},
-    lease::ShardEnd,
-    limits::SHUTDOWN_TIMEOUT,
-};
 use allod_daemon::{LISTENING_WITHIN, Node, listen_failure, node::blocking_with_keys};
-use allod_home::{
+use allod_data_folder::{
     config::{PostgresSettings, Settings},
     database,
     vault_file::VaultSecret,
@@ -18,6 +12,12 @@ use allod_home::{
 use allod_network::{NetworkCommand, StartError};
 use allod_platform::home::WithPath;
 use allod_protocol::operations::takeover::ShardPlace;
+use allod_runtime::{
+    computer::blocking,
+    failure::{Failure, NodeRefusal},
+    lease::ShardEnd,
+    limits::SHUTDOWN_TIMEOUT,
+};
 use allod_store::postgres::{DatabaseError, LeaseTiming, Shard, WatchOutcome};
 use tokio::time::{Instant, sleep};
 use zeroize::Zeroizing;

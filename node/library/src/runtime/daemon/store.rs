@@ -2,14 +2,9 @@
 
 use std::{path::Path, sync::Arc};
 
-use allod_core::{
-    disk_space::{DiskSpace, DiskWatch},
-    failure::{Failure, NodeRefusal},
-    gate::{Gate, fingerprint},
-};
 use allod_crypto::{ProtectionKind, Vault};
 use allod_daemon::node::blocking_with_keys;
-use allod_home::{
+use allod_data_folder::{
     config::{PostgresSettings, Settings},
     disk_reserve::DiskReserve,
     init,
@@ -22,6 +17,11 @@ use allod_platform::{
     rng,
 };
 use allod_protocol::step::store::{Store, StoreFault};
+use allod_runtime::{
+    disk_space::{DiskSpace, DiskWatch},
+    failure::{Failure, NodeRefusal},
+    gate::{Gate, fingerprint},
+};
 use allod_store::postgres::{PostgresStore, Shard};
 use zeroize::Zeroizing;
 

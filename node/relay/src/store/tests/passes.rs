@@ -1,10 +1,10 @@
 //! What passes, counters and visitors get after a neighbour has used up their address's limits.
 
-use allod_core::relay::json::BackupVersion;
 use allod_protocol::{
     model::pass::PassId,
     wire::{frame::Part, post::to_answer_slot},
 };
+use allod_runtime::relay::json::BackupVersion;
 
 use super::*;
 use crate::{

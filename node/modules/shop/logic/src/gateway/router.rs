@@ -1,0 +1,177 @@
+//! The table of the gateway's routes, each under the scope that it needs, and their OpenAPI
+//! document.
+
+use allod_api::Route;
+use allod_handlers::server::{
+    Api, ApiError, Routes, input::reject_unknown_parameters, path_excerpt,
+};
+use allod_runtime::failure::NodeRefusal;
+use axum::{Router, http::Uri, middleware, routing::get};
+
+use super::{
+    api_key_check::require_scope, connect, feed, idempotency, metrics, openapi, parcels, people,
+    rights, selling, threads,
+};
+use crate::{codes, standby::forwarding};
+
+/// The one path that needs no key.
+pub const OPENAPI_PATH: &str = "/v1/openapi.json";
+
+/// A scope with its handlers. It is also their tag in the document.
+macro_rules! scope {
+    ($word:literal, $handlers:tt) => {
+        ($word, routes!($word, $handlers))
+    };
+}
+
+/// Each scope with the routes that need it.
+fn routes_by_scope() -> [(&'static str, Routes); 12] {
+    [
+        scope!(
+            "connect",
+            [
+                connect::invite,
+                connect::pairing,
+                connect::confirm,
+                people::set_customer
+            ]
+        ),
+        scope!(
+            "connect",
+            [codes::add_code, codes::codes, codes::remove_code]
+        ),
+        scope!("ask", [connect::ask]),
+        scope!("feed", [feed::list_people, feed::read_feed, feed::done]),
+        scope!("read", [people::read_person, people::used, people::passed]),
+        scope!("read", [parcels::read_parcel, parcels::give_back_parcel]),
+        scope!("give", [people::give_record, people::send_invoice]),
+        scope!("rights", [rights::list_rights, rights::put_part]),
+        scope!(
+            "offers",
+            [selling::list_received_quote_requests, selling::make_quote]
+        ),
+        scope!(
+            "offers",
+            [
+                selling::list_offers,
+                selling::publish_offer,
+                selling::show_offer,
+                selling::withdraw_offer
+            ]
+        ),
+        scope!("messages", [threads::list_messages, threads::send_message]),
+        scope!("metrics", [metrics::metrics]),
+    ]
+}
+
+/// The method and path of each of the gateway's operations.
+pub fn declared_routes() -> Vec<Route> {
+    routes_by_scope()
+        .iter()
+        .flat_map(|(_, routes)| &routes.entries)
+        .map(|entry| entry.route)
+        .collect()
+}
+
+/// Builds the router for all of the gateway's operations and their OpenAPI document.
+pub fn build_router(api: Api) -> Router {
+    let guarded = routes_by_scope().map(|(scope, routes)| add_layers(routes, scope, &api));
+    let Routes { router, entries } = Routes::from(guarded);
+    let document = axum::body::Bytes::from(openapi::build_gateway_document(&entries).to_string());
+    let serve_document = move || async move { ([("content-type", "application/json")], document) };
+
+    reject_unknown_parameters(router, &entries)
+        .route(OPENAPI_PATH, get(serve_document))
+        .fallback(reject_unknown_path)
+        .method_not_allowed_fallback(reject_unknown_method)
+        .with_state(api)
+}
+
+/// Puts the check of the scope, a standby's forwarding and idempotency in front of these routes.
+fn add_layers(routes: Routes, scope: &'static str, api: &Api) -> Routes {
+    // The layer that is added last runs first, so nothing is forwarded before the scope is checked.
+    let mut routes = idempotency::add_layer(routes, api);
+    // Each node reports its own metrics, also without the lease.
+    if scope != "metrics" {
+        routes = forwarding::add_layer(routes, api);
+    }
+    let scope_check = middleware::map_request_with_state(scope, require_scope);
+    routes.router = routes.router.route_layer(scope_check);
+    routes
+}
+
+async fn reject_unknown_path(uri: Uri) -> ApiError {
+    NodeRefusal::GatewayNoRoute {
+        path: path_excerpt(&uri),
+    }
+    .into()
+}
+
+async fn reject_unknown_method(uri: Uri) -> ApiError {
+    NodeRefusal::NoMethod {
+        path: path_excerpt(&uri),
+    }
+    .into()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_document_lists_the_words_of_each_state_and_the_members_of_each_body() {
+        let entries = Vec::from_iter(
+            routes_by_scope()
+                .into_iter()
+                .flat_map(|(_, routes)| routes.entries),
+        );
+        let document = openapi::build_gateway_document(&entries);
+        let mut states = 0;
+        let resolved = |schema: &'_ serde_json::Value| match schema["$ref"].as_str() {
+            Some(path) => document.pointer(&path[1..]).unwrap().clone(),
+            None => schema.clone(),
+        };
+        for (name, schema) in document["components"]["schemas"].as_object().unwrap() {
+            for state in ["state", "stage"]
+                .iter()
+                .filter_map(|member| schema["properties"].get(member))
+            {
+                assert!(state["x-extensible-enum"].is_array(), "{name}");
+                states += 1;
+            }
+        }
+        assert!(states > 5);
+
+        for (path, methods) in document["paths"].as_object().unwrap() {
+            for body in methods
+                .as_object()
+                .unwrap()
+                .values()
+                .filter_map(|operation| operation.get("requestBody"))
+            {
+                assert!(
+                    resolved(&body["content"]["application/json"]["schema"])["properties"]
+                        .is_object(),
+                    "{path}"
+                );
+            }
+        }
+
+        let offer = document["components"]["schemas"]["OfferFile"]["properties"]
+            .as_object()
+            .unwrap();
+        assert_eq!(offer.len(), allod_finance::offer::MEMBERS.len());
+        assert!(
+            allod_finance::offer::MEMBERS
+                .iter()
+                .all(|member| offer.contains_key(*member))
+        );
+    }
+
+    #[test]
+    fn each_operation_is_stable() {
+        for route in declared_routes() {
+            assert!(route.is_stable, "{} {}", route.method, route.path);
+        }
+    }
+}
