@@ -1,12 +1,13 @@
 //! The routes that the program adds to the control API, and the OpenAPI documents of all routes.
 
-use std::sync::OnceLock;
-
+use allod::runtime::control::with_core;
 use allod_api::{OpenPage, OpenedJson, ShowOpenApi, ShowStableOpenApi};
-use allod_handlers::server::{Api, Reply, Routes, openapi};
-use allod_page::framework::Page;
+use allod_handlers::server::{Api, Logic, Reply, Routes, openapi};
+use allod_platform::sandbox::Job;
 use allod_runtime::computer::blocking;
 use serde_json::{Value, json};
+
+use crate::{modules::installed, process::page_of};
 
 /// What both documents say about all operations.
 const DESCRIPTION: &str = "\
@@ -21,20 +22,36 @@ const ABOUT_UNSTABLE: &str = "\
     Any later version may change or remove an operation whose `x-stability` is `unstable`. \
     `/v1/openapi-stable.json` has only the others.";
 
-/// The routes that a node inside another program lacks.
-pub(crate) fn routes() -> Routes {
-    Routes::from([
-        allod_daemon::assistants::routes::routes(),
-        allod_imports::routes::routes(),
-        allod_household::routes(),
-        allod_shop::staff::port::routes(),
-        crate::restart::routes(),
-        routes!("node", [open, document, stable_document]),
-    ])
+/// The program's own routes, and its reader of QR codes.
+static LOGIC: Logic = Logic {
+    routes: || crate::restart::routes().merge(routes!("node", [open, document, stable_document])),
+    jobs: &[&allod_qr::PICTURE_JOB],
+    ..Logic::NONE
+};
+
+/// The logic that the program's nodes have beyond the core.
+pub(crate) fn logic() -> Vec<&'static Logic> {
+    [
+        &[&allod_daemon::assistants::LOGIC, &LOGIC],
+        installed().logic,
+    ]
+    .concat()
+}
+
+/// The sandbox jobs, which are all that parses untrusted files.
+pub(crate) fn jobs() -> Vec<&'static Job> {
+    let mut jobs = Vec::from_iter(logic().iter().flat_map(|logic| logic.jobs).copied());
+    jobs.extend(
+        installed()
+            .interfaces
+            .iter()
+            .flat_map(|interface| interface.jobs),
+    );
+    jobs
 }
 
 fn all_routes() -> Routes {
-    allod::runtime::control::routes().merge(routes())
+    Routes::of(&with_core(&logic()))
 }
 
 /// The OpenAPI document of all routes.
@@ -60,12 +77,8 @@ fn describe(routes: &Routes, title: &str, description: &str) -> Value {
 
 /// Creates a link that opens the node's page in a browser.
 async fn open(api: Api, _: OpenPage) -> Reply<OpenedJson> {
-    let page = api.state::<OnceLock<Page>>();
-    let page = page
-        .get()
-        .expect("the extension sets it before any route runs");
     Ok(OpenedJson {
-        url: page.create_link().await?,
+        url: page_of(&api).create_link().await?,
     })
 }
 
@@ -81,10 +94,18 @@ async fn stable_document(_: Api, _: ShowStableOpenApi) -> Reply<Value> {
 #[cfg(test)]
 mod contract {
     use super::*;
+    use crate::ALL_MODULES;
 
     #[test]
     fn a_node_inside_another_program_has_each_stable_operation_but_their_document() {
-        let entries = routes().entries;
+        ALL_MODULES.install();
+        let embedded = Routes::of(&with_core(&[&allod_shop::LOGIC])).entries;
+        let mut entries = all_routes().entries;
+        entries.retain(|entry| {
+            embedded
+                .iter()
+                .all(|has| has.route.path != entry.route.path)
+        });
         let stable = entries.iter().filter(|entry| entry.route.is_stable);
         assert_eq!(
             Vec::from_iter(stable.map(|entry| entry.route.path)),
@@ -94,6 +115,7 @@ mod contract {
 
     #[test]
     fn every_operation_has_a_name_of_its_own_and_every_response_a_description() {
+        ALL_MODULES.install();
         let document = openapi();
         let methods = document["paths"]
             .as_object()
@@ -112,6 +134,7 @@ mod contract {
 
     #[test]
     fn every_schema_that_the_document_names_is_in_it() {
+        ALL_MODULES.install();
         let text = openapi().to_string();
         let document: serde_json::Value = serde_json::from_str(&text).unwrap();
         let schemas = document["components"]["schemas"].as_object().unwrap();

@@ -10,10 +10,10 @@ use std::{os::unix::net::UnixStream as Plain, path::Path, sync::Arc};
 
 use allod::runtime::{
     daemon::{Daemon, DaemonConfig, Passphrase},
-    extension::Extension,
+    process::Process,
 };
 use allod_data_folder::passphrase::PassphraseSources;
-use allod_page::{Computer, framework::Page};
+use allod_page::framework::Page;
 use axum::body::Body;
 use http_body_util::{BodyExt, Full};
 use hyper::{Request, body::Bytes, client::conn::http1};
@@ -21,18 +21,20 @@ use hyper_util::rt::TokioIo;
 use serde_json::Value;
 use tokio::net::UnixStream;
 
+use crate::{ALL_MODULES, control, modules, process::Program};
+
 pub use self::{homes::TestHome, scripted::*};
-use crate::{extension::ProgramExtension, program::JOBS};
 
 impl TestHome {
     pub fn socket(&self) -> std::path::PathBuf {
         self.dir().join(allod_platform::home::SOCKET)
     }
 
-    /// The program's extension, with a new page of this home.
-    pub fn extension(&self) -> Arc<dyn Extension> {
-        let page = Page::for_home(&self.dir(), Default::default(), &Computer);
-        Arc::new(ProgramExtension {
+    /// The program's process, with a new page of this home.
+    pub fn process(&self) -> Arc<dyn Process> {
+        ALL_MODULES.install();
+        let page = Page::for_home(&self.dir(), Default::default(), modules::screens());
+        Arc::new(Program {
             page,
             fence: None,
             restarter: None,
@@ -50,7 +52,8 @@ impl TestHome {
         DaemonConfig {
             listen: vec!["/ip4/127.0.0.1/tcp/0".to_owned()],
             passphrase: Passphrase::Sources(PassphraseSources { file, prompt: None }),
-            extension: self.extension(),
+            modules: control::logic(),
+            process: self.process(),
             make_opener: {
                 let script = Arc::clone(script);
                 Box::new(move |_, _| make_opener(&script))
@@ -142,17 +145,19 @@ pub fn silent(socket: &Path) -> Plain {
 }
 
 fn serve_jobs() {
+    ALL_MODULES.install();
     allod_platform::sandbox::start_children_as_test(
         "fixtures::each_job_has_a_name_of_its_own",
-        &JOBS,
+        control::jobs().leak(),
     );
 }
 
 #[test]
 fn each_job_has_a_name_of_its_own() {
     serve_jobs();
+    let jobs = control::jobs();
     assert_eq!(
-        std::collections::BTreeSet::from(JOBS.map(|job| job.name())).len(),
-        JOBS.len()
+        std::collections::BTreeSet::from_iter(jobs.iter().map(|job| job.name())).len(),
+        jobs.len()
     );
 }

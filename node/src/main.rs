@@ -3,5 +3,5 @@
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
-    allod_node::program::main()
+    allod_node::program::main(&allod_node::ALL_MODULES)
 }

@@ -9,8 +9,8 @@ use std::{
 
 use allod::runtime::daemon::{DaemonConfig, Passphrase};
 use allod_cli::{
-    CliCommand as Feature, asks, assistants, demo,
-    node::{DemoAction, DemoArgs, RunArgs},
+    CliCommand, Runnable, Running, asks, assistants,
+    node::RunArgs,
     relays,
     terminal::{
         Session, cancel_interrupted_command,
@@ -28,13 +28,9 @@ use allod_data_folder::{
     config::{GatewaySettings, Settings},
     passphrase::PassphraseSources,
 };
-use allod_filing::letters;
-use allod_formats::import;
-use allod_household::companies;
 use allod_messages::{Messages, failure::error_json};
 use allod_platform::{
-    desktop, process,
-    sandbox::{self, Job},
+    desktop, process, sandbox,
     signals::{ShutdownCause, Signals, StopSignal},
 };
 use allod_runtime::failure::{Failure, NodeRefusal};
@@ -43,29 +39,20 @@ use clap::{ArgMatches, Command, FromArgMatches, Parser, Subcommand, ValueEnum};
 use tokio::runtime;
 
 use crate::{
+    control,
+    demo::{DemoAction, DemoArgs, DemoCommand, story as demo},
+    modules::{self, Modules},
     rescue,
     restart::Restarter,
     run::{Ending, RunOptions},
 };
-
-/// The sandbox jobs, which are all that parses untrusted files.
-pub(crate) static JOBS: [&Job; 9] = [
-    &import::confined::RECORDS,
-    &import::mail::HEADERS_JOB,
-    &import::opening::OPEN_JOB,
-    &import::document::DOCUMENT_JOB,
-    &allod_formats::qr::PICTURE_JOB,
-    &allod_formats::reply::REPLY_JOB,
-    &allod_formats::import::document::mail::UNWRAP_JOB,
-    &companies::directory_files::PARSE_LIST_JOB,
-    &letters::EXTRACT_TEXT,
-];
 
 #[derive(Parser)]
 #[command(
     name = "allod",
     version,
     disable_help_subcommand = true,
+    subcommand_required = true,
     arg_required_else_help = true
 )]
 struct Arguments {
@@ -75,8 +62,6 @@ struct Arguments {
     json: bool,
     #[arg(long, global = true, ignore_case = true)]
     lang: Option<Language>,
-    #[command(subcommand)]
-    verb: CliCommand,
 }
 
 /// A language of sentences and tables.
@@ -86,21 +71,21 @@ enum Language {
     Fr,
 }
 
+/// The commands that describe all others.
 #[derive(Subcommand)]
-enum CliCommand {
-    #[command(flatten)]
-    Of(Box<Feature>),
+enum HelpCommand {
     Completions(help::Completions),
     Man(help::Man),
 }
 
-/// Runs the program with the process's arguments.
-pub fn main() -> ExitCode {
+/// Runs the program with these modules and the process's arguments.
+pub fn main(modules: &'static Modules) -> ExitCode {
+    modules.install();
     let raw_arguments: Vec<OsString> = std::env::args_os().skip(1).collect();
     if let [verb, job] = raw_arguments.as_slice()
         && verb == sandbox::VERB
     {
-        sandbox::serve(&JOBS, &job.to_string_lossy());
+        sandbox::serve(&control::jobs(), &job.to_string_lossy());
     }
 
     process::prepare();
@@ -192,27 +177,39 @@ fn parse_and_run(typed: Vec<OsString>) -> CliResult {
         home,
         on_interrupt: RefCell::new(None),
     };
-    let verb = match arguments.verb {
-        CliCommand::Of(verb) => *verb,
-        CliCommand::Completions(args) => return help::print_completions(args),
-        CliCommand::Man(args) => return help::run_man(args),
-    };
-
-    if handles_secrets(&usage::command_words(&matches).join(" ")) {
-        process::protect_memory().map_err(CliError::internal)?;
+    match HelpCommand::from_arg_matches(&matches) {
+        Ok(HelpCommand::Completions(args)) => return help::print_completions(args),
+        Ok(HelpCommand::Man(args)) => return help::run_man(args),
+        Err(_) => {}
+    }
+    if let Ok(DemoCommand::Demo(args)) = DemoCommand::from_arg_matches(&matches) {
+        return run_demo(&session, args);
     }
 
-    match verb {
-        Feature::Run(args) => run_daemon(&session, args),
+    let words = usage::command_words(&matches);
+    if handles_secrets(&words.join(" ")) {
+        process::protect_memory().map_err(CliError::internal)?;
+    }
+    if let Some(commands) = modules::find_commands(&words) {
+        let running = run_with_hooks(&session, &words, commands.run(&session, &matches));
+        return run_client_command(&session, running);
+    }
+
+    match CliCommand::from_arg_matches(&matches).map_err(CliError::internal)? {
+        CliCommand::Run(args) => run_daemon(&session, args),
         // A relay watches for signals itself. Its fetches of sellers' files are not waited for.
-        Feature::Relay(args) if args.is_serve() => {
+        CliCommand::Relay(args) if args.is_serve() => {
             let runtime = multi_thread_runtime()?;
             let outcome = runtime.block_on(relays::relay(&session, args));
             runtime.shutdown_background();
             outcome
         }
-        Feature::Demo(args) => run_demo(&session, args),
-        verb => run_client_command(&session, verb, &matches),
+        command => run_client_command(&session, async {
+            if rescue::is_needed(&session, &command).await {
+                return unless_finished(rescue::run(&session, command).await);
+            }
+            run_with_hooks(&session, &words, CliCommand::run(&session, command)).await
+        }),
     }
 }
 
@@ -274,14 +271,14 @@ fn run_daemon(session: &Session, args: RunArgs) -> CliResult {
 }
 
 /// Runs an ordinary command on one thread, until it is done or a signal ends it.
-fn run_client_command(session: &Session, verb: Feature, matches: &ArgMatches) -> CliResult {
+fn run_client_command(session: &Session, command: impl Future<Output = CliResult>) -> CliResult {
     let runtime = runtime::Builder::new_current_thread()
         .enable_all()
         .build()
         .map_err(CliError::internal)?;
     let outcome = runtime.block_on(async {
         tokio::select! {
-            outcome = run_with_hooks(session, verb, matches) => outcome,
+            outcome = command => outcome,
             error = wait_for_stop_signal() => {
                 cancel_interrupted_command(session).await;
                 Err(error)
@@ -297,20 +294,22 @@ fn run_client_command(session: &Session, verb: Feature, matches: &ArgMatches) ->
 
 /// Runs a command with the steps around it. Before, it asks for the passphrase if an assistant
 /// makes that necessary. Afterwards, it reminds of open asks.
-async fn run_with_hooks(session: &Session, verb: Feature, matches: &ArgMatches) -> CliResult {
-    if rescue::is_needed(session, &verb).await {
-        return rescue::run(session, verb).await;
-    }
+async fn run_with_hooks(session: &Session, words: &[&str], command: Running<'_>) -> CliResult {
+    assistants::prompt_for_passphrase_if_needed(session, &words.join(" ")).await?;
 
-    let words = usage::command_words(matches);
-    let name = words.join(" ");
-    assistants::prompt_for_passphrase_if_needed(session, &name).await?;
-
-    let outcome = allod_cli::run(session, verb).await;
-    if outcome.is_ok() && Feature::notes(&words).reminds_of_asks {
+    let outcome = unless_finished(command.await);
+    if outcome.is_ok() && modules::notes(words).reminds_of_asks {
         asks::remind_of_open_asks(session).await;
     }
     outcome
+}
+
+/// A command that ends early after printing its JSON has succeeded.
+fn unless_finished(outcome: CliResult) -> CliResult {
+    match outcome {
+        Err(CliError::Finished) => Ok(()),
+        other => other,
+    }
 }
 
 /// Runs `demo`, which never calls the node of the session's home.
@@ -321,7 +320,7 @@ fn run_demo(session: &Session, args: DemoArgs) -> CliResult {
             runtime.block_on(demo::customer::run(session, invitation))
         }
         Some(DemoAction::Host) => runtime
-            .block_on(crate::demo::run_host())
+            .block_on(crate::demo_host::run_host())
             .map_err(|failure| report_to_parent(&failure)),
         None => runtime.block_on(async {
             let afterwards = if args.keep {

@@ -7,10 +7,10 @@ use std::{cell::RefCell, future::ready, path::Path, sync::Arc, time::Duration};
 
 use allod::runtime::{
     daemon::{Daemon, DaemonConfig, Passphrase},
-    extension::Extension,
+    process::Process,
 };
 use allod_cli::{
-    CliCommand,
+    CliCommand, Runnable,
     terminal::{
         CliError, CliResult, Session,
         prompt::{PassphraseSource, passphrase_question},
@@ -20,12 +20,13 @@ use allod_cli::{
 use allod_crypto::ProtectionKind;
 use allod_daemon::assistants::preferences::Preferences;
 use allod_data_folder::{config::Settings, rescue::RescueCopy, vault_file::VaultFile};
-use allod_handlers::server::{Hooks, Routes};
 use allod_messages::{Lang, locale::Locale};
 use allod_platform::{home::SOCKET, local_socket, process, signals::ShutdownCause};
 use allod_runtime::failure::{Failure, NodeRefusal};
 use tokio::time::{sleep, timeout};
 use zeroize::Zeroizing;
+
+use crate::control;
 
 /// A node notices within two seconds that its disk has turned read-only, and then stops.
 const NODE_STOPS_WITHIN: Duration = Duration::from_secs(15);
@@ -65,7 +66,8 @@ pub async fn run(session: &Session, command: CliCommand) -> CliResult {
     let copy = RescueCopy::make(&session.home)?;
     let config = DaemonConfig {
         passphrase: Passphrase::Given(passphrase),
-        extension: Arc::new(RescueExtension(lang())),
+        modules: control::logic(),
+        process: Arc::new(Rescue(lang())),
         ..DaemonConfig::new(copy.home())
     };
     let daemon = Box::pin(Daemon::start(config)).await.map_err(|failure| {
@@ -82,7 +84,7 @@ pub async fn run(session: &Session, command: CliCommand) -> CliResult {
         client: daemon.client().clone().with_lang(lang()),
         on_interrupt: RefCell::new(None),
     };
-    let outcome = allod_cli::run(&on_copy, command).await;
+    let outcome = CliCommand::run(&on_copy, command).await;
     // The copy is deleted, however its store closes.
     let _ = daemon.run_until(ready(ShutdownCause::Requested)).await;
     outcome
@@ -100,24 +102,16 @@ async fn read_passphrase(
     source.read(passphrase_question(session)).await.map(Some)
 }
 
-/// The program's routes, without anything that runs by itself.
-struct RescueExtension(Lang);
+/// The process of a node in which nothing runs by itself.
+struct Rescue(Lang);
 
-impl Extension for RescueExtension {
-    fn routes(&self) -> Routes {
-        crate::control::routes()
-    }
-
-    fn with_hooks(&self, hooks: Hooks) -> Hooks {
-        allod_household::with_hooks(hooks)
-    }
-
+impl Process for Rescue {
     fn is_isolated(&self) -> bool {
         true
     }
 }
 
-impl Preferences for RescueExtension {
+impl Preferences for Rescue {
     fn locale(&self) -> Locale {
         Locale::new(self.0)
     }

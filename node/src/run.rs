@@ -17,7 +17,7 @@ use allod::runtime::daemon::{Daemon, DaemonConfig, Passphrase};
 use allod_daemon::Node;
 use allod_data_folder::{Prompt, init, logging, passphrase::PassphraseSources};
 use allod_messages::{Lang, Messages};
-use allod_page::{Computer, framework::Page, server::FirstVisit};
+use allod_page::{framework::Page, server::FirstVisit};
 use allod_platform::{
     file::display_path,
     process, service,
@@ -36,7 +36,7 @@ use futures::{
 use serde_json::json;
 use tokio::time::timeout;
 
-use crate::{extension::ProgramExtension, restart::Restarter};
+use crate::{control, modules, process::Program, restart::Restarter};
 
 /// How long an unfinished first visit stays open.
 const FIRST_VISIT_MAX: Duration = Duration::from_secs(6 * 3_600);
@@ -92,9 +92,10 @@ pub async fn run(options: RunOptions) -> Result<Ending, Failure> {
     let page = if may_visit && lacks_home(&parts.home) {
         run_first_visit(&mut parts).await?
     } else {
-        Page::for_home(&parts.home, FirstVisit::default(), &Computer)
+        Page::for_home(&parts.home, FirstVisit::default(), modules::screens())
     };
-    parts.extension = Arc::new(ProgramExtension {
+    parts.modules = control::logic();
+    parts.process = Arc::new(Program {
         page: page.clone(),
         fence: None,
         restarter: restarter.clone(),
@@ -220,7 +221,7 @@ async fn warn_when_outdated(node: Arc<Node>, warn: Warn) {
 async fn run_first_visit(parts: &mut DaemonConfig) -> Result<Page, Failure> {
     init::require_available(&parts.home)?;
     let (visit, home_created) = FirstVisit::begin();
-    let page = Page::for_home(&parts.home, visit, &Computer);
+    let page = Page::for_home(&parts.home, visit, modules::screens());
     let url = page.create_link().await?;
     let links = FirstVisit::serve_links(page.clone());
 

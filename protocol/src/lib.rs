@@ -9,13 +9,13 @@
 //! Each layer uses only those listed after it:
 //!
 //! - [`engine`] routes events, and keeps what lives only in memory.
-//! - [`operations`] has imports, restores, answers to rights requests, and read-only views.
+//! - [`operations`] has restores, answers to rights requests, and read-only views.
 //! - [`link`] dials peers, and runs sessions and gossip hints.
 //! - [`dispatch`] passes each entry of a peer's log to the handler of its kind.
 //! - [`exchanges`] has data subject rights, standing rules, breach notices, quote requests and
 //!   offers, and key rotation.
 //! - [`sharing`] has asks, grants, the delivery of values, and revocation.
-//! - [`back_office`] has a company's logins, API keys, audit trail, feed, systems and mirror.
+//! - [`back_office`] has a company's audit trail, feed and systems, and checks its logins and keys.
 //! - [`record`] stores our own records and their history.
 //! - [`peer`] has pairing, relationships and their signed logs.
 //! - [`step`] has commands, events, effects, the transaction and the store's interface.
@@ -109,6 +109,9 @@
 //! ```
 
 #![deny(missing_docs)]
+
+#[cfg(test)]
+extern crate self as allod_protocol;
 
 pub mod back_office;
 pub mod dispatch;

@@ -7,6 +7,7 @@ pub mod backoff;
 pub mod checkout;
 pub mod codec;
 pub(crate) mod confusable;
+pub mod database;
 pub mod id;
 pub mod limit;
 pub mod limits;

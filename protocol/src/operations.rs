@@ -1,5 +1,5 @@
-//! Operations that span several layers: imports, restores, answers to rights requests, and
-//! read-only views.
+//! Operations that span several layers: restores, answers to rights requests, and read-only
+//! views.
 
 pub mod addresses;
 pub mod backup;
@@ -9,7 +9,6 @@ pub mod erasure;
 pub(crate) mod feed_updates;
 pub mod fulfil;
 pub mod held_values;
-pub mod import;
 pub mod older_grants;
 pub mod peer_overview;
 pub mod pruning;

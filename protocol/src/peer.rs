@@ -33,5 +33,5 @@ pub mod relays;
 pub mod restore_key;
 pub mod routes;
 pub mod subject;
-pub(crate) mod unreviewed;
+pub mod unreviewed;
 pub(crate) mod watch_event;

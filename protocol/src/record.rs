@@ -7,18 +7,19 @@
 pub mod answers;
 pub(crate) mod events;
 pub mod files;
-pub(crate) mod identities;
-pub(crate) mod import_digests;
+pub mod identities;
+pub mod import_digests;
 pub mod labels;
 mod packing;
-pub(crate) mod writing;
+pub mod writing;
 
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-pub(crate) use self::writing::{insert_record, remove_address, replace_address, write_field};
+pub use self::writing::insert_record;
 pub use self::writing::{remove, set};
+pub(crate) use self::writing::{remove_address, replace_address, write_field};
 use crate::{
     model::{
         codec::Coded,
@@ -54,16 +55,19 @@ pub const SOURCE_GIVEN: &str = "given:";
 
 /// A record with its current fields, in order of name.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct RecordRow {
-    pub(crate) kind: Kind,
+pub struct RecordRow {
+    /// Its kind.
+    pub kind: Kind,
     pub(crate) id: RecordId,
     /// The highest version that any of its fields ever had.
     last_version: u64,
-    pub(crate) fields: Vec<FieldRow>,
+    /// Its fields, sorted by name.
+    pub fields: Vec<FieldRow>,
 }
 
 impl RecordRow {
-    pub(crate) fn path(&self) -> RecordPath {
+    /// Its path.
+    pub fn path(&self) -> RecordPath {
         RecordPath {
             kind: self.kind.clone(),
             id: self.id.clone(),
@@ -73,12 +77,16 @@ impl RecordRow {
 
 /// One version of a field.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct FieldRow {
-    pub(crate) name: FieldName,
+pub struct FieldRow {
+    /// Its name in the record.
+    pub name: FieldName,
     value: StoredValue,
-    pub(crate) version: u64,
-    pub(crate) at: Timestamp,
-    pub(crate) source: String,
+    /// The number of its current version.
+    pub version: u64,
+    /// When that was written.
+    pub at: Timestamp,
+    /// Where that came from.
+    pub source: String,
 }
 
 impl FieldRow {
@@ -102,7 +110,7 @@ enum StoredValue {
 
 /// A superseded version of a field.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct VersionRow(pub(crate) FieldRow);
+pub struct VersionRow(pub FieldRow);
 
 impl Coded for VersionRow {}
 
@@ -148,14 +156,14 @@ fn key_and_tag(tx: &Tx<'_>, record: &RecordPath) -> (Key, [u8; 16]) {
 }
 
 /// Reads a record's row, if the record exists.
-pub(crate) fn find_row(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<RecordRow>> {
+pub fn find_row(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<RecordRow>> {
     let (key, _) = key_and_tag(tx, record);
     tx.get_packed(&key)
 }
 
 /// Whether no record has this tag (a blinded path), and none with it was removed before this step.
 /// `kind` is the tag of the record's kind.
-pub(crate) fn is_tag_unused(tx: &Tx<'_>, kind: [u8; 8], tag: [u8; 16]) -> StoreResult<bool> {
+pub fn is_tag_unused(tx: &Tx<'_>, kind: [u8; 8], tag: [u8; 16]) -> StoreResult<bool> {
     let was_removed = tx.had_rows(Table::Tombstones)? && tx.has(&Key::tombstone(tag))?;
     Ok(!was_removed && !tx.has_packed::<RecordRow>(&Key::record(kind, tag))?)
 }
@@ -204,7 +212,7 @@ pub(crate) fn last_version_about_another(tx: &Tx<'_>, record: &RecordPath) -> St
 }
 
 /// The value of this version of a field, which is read from its own row if it is long.
-pub(crate) fn load_value(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResult<Value> {
+pub fn load_value(tx: &Tx<'_>, path: &FieldPath, field: &FieldRow) -> StoreResult<Value> {
     match &field.value {
         StoredValue::Inline(value) => Ok(value.clone()),
         StoredValue::Separate => {
@@ -238,7 +246,7 @@ pub fn has_history(tx: &Tx<'_>, path: &FieldPath) -> StoreResult<bool> {
 }
 
 /// Like [`current_value`], for a record whose row was already read.
-pub(crate) fn current_value_in(
+pub fn current_value_in(
     tx: &Tx<'_>,
     row: &RecordRow,
     field: &FieldName,
@@ -622,7 +630,7 @@ fn export_row(tx: &Tx<'_>, row: RecordRow) -> StoreResult<ExportedRecord> {
 }
 
 /// Counts all records and fields by reading them, to check what [`load_counts`] returns.
-pub(crate) fn recount(tx: &Tx<'_>) -> StoreResult<Counts> {
+pub fn recount(tx: &Tx<'_>) -> StoreResult<Counts> {
     let mut counts = Counts::default();
     let mut after = None;
     loop {

@@ -56,7 +56,7 @@ pub mod ask;
 pub mod ask_everybody;
 pub mod cell;
 pub mod clauses;
-pub(crate) mod delivery;
+pub mod delivery;
 pub(crate) mod expiry;
 pub(crate) mod field_keys;
 pub mod flight;

@@ -4,13 +4,14 @@
 pub mod answer;
 pub mod command;
 pub(crate) mod deadline;
+pub mod edit;
 pub mod effect;
 pub mod event;
 pub mod job;
 pub mod outside_secrets;
 pub(crate) mod pack;
 pub mod secret;
-pub(crate) mod shard;
+pub mod shard;
 pub mod short_id;
 pub mod store;
 pub mod table;

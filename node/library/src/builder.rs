@@ -168,6 +168,7 @@ impl NodeBuilder {
         }
 
         let config = DaemonConfig {
+            modules: vec![&allod_shop::LOGIC],
             listen: self.listen,
             announce: self.announce,
             passphrase: Passphrase::Given(self.passphrase),

@@ -50,7 +50,7 @@
 //! | back up | [`Client::download`] with [`DownloadBackup`] |
 //!
 //! [`api`] also has operations that only the program `allod` serves: those of its page, imports,
-//! assistants, bills, mail, letters and buying, and the OpenAPI documents. This node refuses them
+//! assistants, the household and the market, and the OpenAPI documents. This node refuses them
 //! with the code `not_found`.
 //!
 //! Every failure is a [`ClientError`]. Its text says what happened, and [`ClientError::code`] is

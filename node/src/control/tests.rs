@@ -3,6 +3,7 @@
 mod two_nodes;
 
 use std::{
+    any::Any,
     io::{Read, Write},
     path::Path,
     sync::Arc,
@@ -11,13 +12,17 @@ use std::{
 
 use allod::runtime::{control::build_router, daemon::Daemon};
 use allod_daemon::server::socket::{ClientLimits, Socket, serve};
+use allod_imports_engine::commands::Import;
 use allod_platform::{
     home::{User, own_user},
     signals::ShutdownCause,
 };
 use allod_protocol::{
     model::time::Timestamp,
-    step::command::{PeerState, PeerView},
+    step::{
+        command::{Command, ImportCounts, ImportedView, PeerState, PeerView},
+        edit::Edit,
+    },
 };
 use allod_runtime::limits::{
     BODY_MAX_BYTES, IMPORT_MAX_BYTES, REQUEST_HEAD_MAX_BYTES, WATCHERS_MAX,
@@ -26,7 +31,10 @@ use http_body_util::BodyExt;
 use serde_json::{Value, json};
 use tokio::{task::JoinHandle, time::timeout};
 
-use crate::fixtures::{Caller, Script, TestHome, call, peer, silent};
+use crate::{
+    control,
+    fixtures::{Caller, Script, TestHome, call, peer, silent},
+};
 
 /// Far longer than anything here takes.
 const PATIENCE: Duration = Duration::from_secs(20);
@@ -56,7 +64,7 @@ impl Running {
     /// Serves the same node on a second socket, for another user or with lower limits.
     fn serve(&self, path: &Path, owner: User, pace: ClientLimits) -> JoinHandle<()> {
         let node = self.daemon.node();
-        let (router, _) = build_router(Arc::clone(node), &self.home.extension());
+        let (router, _) = build_router(Arc::clone(node), &control::logic(), &self.home.process());
         tokio::spawn(serve(
             Socket::bind(path).unwrap(),
             owner,
@@ -619,6 +627,20 @@ async fn a_body_without_an_announced_length_is_capped_too_and_so_is_a_file() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_file_is_imported_in_pages() {
     let node = Running::new(None).await;
+    let count_as_new = |edit: &dyn Edit| {
+        let import: &Import = <dyn Any>::downcast_ref(edit).unwrap();
+        let records = import.page.items.len() as u64;
+        let counts = ImportCounts {
+            records,
+            new: records,
+            ..ImportCounts::default()
+        };
+        Import::box_output(ImportedView {
+            counts,
+            ..ImportedView::default()
+        })
+    };
+    node.script.answer_edit.set(count_as_new).unwrap();
     let cards: String = (0..1_000)
         .map(|n| {
             format!(
@@ -640,7 +662,7 @@ async fn a_file_is_imported_in_pages() {
         node.script
             .seen()
             .iter()
-            .filter(|seen| *seen == "Import")
+            .filter(|seen| *seen == "Edit")
             .count()
             > 1
     );

@@ -10,43 +10,66 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use allod_cli::terminal::{
-    error::{AtPath, CliError, CliResult},
-    screen::{has_colour, lang, print_bytes},
+use allod_cli::{
+    CliCommand, Place,
+    terminal::{
+        error::{AtPath, CliError, CliResult},
+        screen::{has_colour, lang, print_bytes},
+    },
 };
 use allod_messages::{Lang, Messages};
 use clap::{
-    Arg, ArgAction, Args, Command, CommandFactory,
+    Arg, ArgAction, Args, Command, CommandFactory, Subcommand,
     builder::{NonEmptyStringValueParser, StyledStr, Styles, ValueParser},
 };
 
-use super::Arguments;
+use super::{Arguments, HelpCommand};
+use crate::modules;
 
 /// The id of a heading, and the commands that stand under it.
 type Group = (&'static str, &'static str);
 
-/// The headings of `allod --help`.
+/// The headings of `allod --help`, with the core's commands.
 const HEADINGS: [Group; 7] = [
     (
         "help-group-start",
-        "demo open init start run stop restart status lock unlock doctor service",
+        "open init start run stop restart status lock unlock doctor service",
     ),
     (
         "help-group-lend",
         "pair set get ask request lend loans take-back log",
     ),
-    (
-        "help-group-data",
-        "today import export data mail bill contract spending",
-    ),
-    (
-        "help-group-connect",
-        "company letter peer message terms quote offer",
-    ),
+    ("help-group-data", "today export data"),
+    ("help-group-connect", "company letter peer message terms"),
     ("help-group-safe", "backup device passphrase relay"),
-    ("help-group-company", "code checkout parcel customer admin"),
+    ("help-group-company", "admin"),
     ("help-group-tools", "assistant completions man"),
 ];
+
+/// The id of the heading above a command. That of a module stands under its neighbour's.
+fn heading_of(name: &str) -> Option<&'static str> {
+    let is_listed = |(_, names): &&Group| names.split(' ').any(|listed| listed == name);
+    if let Some((id, _)) = HEADINGS.iter().find(is_listed) {
+        return Some(id);
+    }
+
+    let added = modules::commands().find(|commands| commands.include(&[name]))?;
+    let (Place::Before(neighbour) | Place::After(neighbour)) = added.place;
+    heading_of(neighbour)
+}
+
+/// The names of the commands under this heading.
+fn commands_under<'c>(program: &'c Command, id: &str) -> Vec<&'c str> {
+    let names = program.get_subcommands().map(Command::get_name);
+    names.filter(|name| heading_of(name) == Some(id)).collect()
+}
+
+/// The arguments and the commands, as the core and the modules declare them.
+fn declared() -> Command {
+    let core =
+        HelpCommand::augment_subcommands(CliCommand::augment_subcommands(Arguments::command()));
+    modules::commands().fold(core, |program, commands| commands.add_to(program))
+}
 
 /// The whole command without any text. It is enough to parse a correct line, and needs no
 /// catalogue.
@@ -56,7 +79,7 @@ pub fn grammar() -> Command {
         .short('V')
         .long("version")
         .action(ArgAction::Version);
-    let command = Arguments::command()
+    let command = declared()
         .version(env!("CARGO_PKG_VERSION"))
         .disable_version_flag(true)
         .arg(version);
@@ -104,7 +127,7 @@ fn takes_name(arg: &Arg) -> bool {
 pub fn localized_command(lang: Lang) -> Command {
     let command = grammar();
     let messages = Messages::of(lang);
-    let template = overview_template(messages);
+    let template = overview_template(&command, messages);
     let footer = ["help-subcommands", "help-first-steps", "help-exit-codes"]
         .map(|id| messages.text(id))
         .join("\n\n");
@@ -153,19 +176,19 @@ pub(super) fn print_help(help: &StyledStr) -> CliResult {
 
 /// The template of a list of commands. Clap lists all commands under one heading, so each group is
 /// rendered by itself.
-fn overview_template(messages: &Messages) -> String {
+fn overview_template(program: &Command, messages: &Messages) -> String {
     let style = *Styles::default().get_header();
     let heading = |id: &str| format!("{style}{}:{style:#}", messages.text(id));
-    let verbs = HEADINGS.iter().flat_map(|(_, verbs)| verbs.split(' '));
+    let verbs = program.get_subcommands().map(Command::get_name);
     let width = verbs.map(str::len).max().unwrap_or_default();
     let row =
         |verb: &str| Command::new(format!("{verb:width$}")).about(messages.text(help_id(&[verb])));
 
     let mut sections = String::new();
-    for (id, verbs) in HEADINGS {
+    for (id, _) in HEADINGS {
         let group = Command::new("allod")
             .disable_help_subcommand(true)
-            .subcommands(verbs.split(' ').map(row));
+            .subcommands(commands_under(program, id).into_iter().map(row));
         let rows = group.help_template("{subcommands}").render_help();
         sections.push_str(&format!("{}\n{}\n", heading(id), rows.ansi()));
     }
@@ -258,7 +281,7 @@ fn manual_command(lang: Lang) -> Command {
 fn add_json_keys(mut command: Command, parents: &[&str], messages: &Messages) -> Command {
     let name = command.get_name().to_owned();
     let words = [parents, &[&name]].concat();
-    let keys = allod_cli::CliCommand::notes(&words).json_keys();
+    let keys = modules::notes(&words).json_keys();
     if !keys.is_empty() {
         command = with_paragraph(command, &messages.text(msg!("help-json", keys)));
     }
@@ -365,10 +388,11 @@ mod tests {
 
     #[test]
     fn each_verb_and_each_option_has_a_text_in_both_languages() {
+        crate::ALL_MODULES.install();
         for lang in Lang::iter() {
             let messages = Messages::of(lang);
             let mut lacking = Vec::new();
-            each(&Arguments::command(), "allod", &mut |id, command| {
+            each(&declared(), "allod", &mut |id, command| {
                 let mut wanted = vec![(format!("help-{id}"), String::new())];
                 for arg in command.get_arguments() {
                     let option = arg.get_id().as_str().replace('_', "-");
@@ -388,24 +412,27 @@ mod tests {
 
     #[test]
     fn each_command_stands_under_one_heading_in_both_languages() {
-        let mut listed: Vec<&str> = HEADINGS
-            .into_iter()
-            .flat_map(|(_, verbs)| verbs.split(' '))
-            .collect();
-        let arguments = Arguments::command();
-        let mut all: Vec<&str> = arguments.get_subcommands().map(Command::get_name).collect();
-        listed.sort_unstable();
-        all.sort_unstable();
-        assert_eq!(listed, all, "HEADINGS must name each command once");
+        crate::ALL_MODULES.install();
+        let program = grammar();
+        let listed = HEADINGS.map(|(id, _)| commands_under(&program, id));
+        assert_eq!(
+            listed.concat().len(),
+            program.get_subcommands().count(),
+            "each command needs a heading"
+        );
+        assert_eq!(
+            listed[2].join(" "),
+            "today import export data mail bill contract spending"
+        );
 
         for lang in Lang::iter() {
             let messages = Messages::of(lang);
-            let template = overview_template(messages);
+            let template = overview_template(&program, messages);
             let help = localized_command(lang)
                 .help_template(template)
                 .render_help()
                 .to_string();
-            for (id, verbs) in HEADINGS {
+            for ((id, _), verbs) in HEADINGS.into_iter().zip(&listed) {
                 assert!(messages.has(id), "{lang:?} lacks {id}");
                 let heading = format!("{}:", messages.text(id));
                 let below = help.lines().skip_while(|line| *line != heading).skip(1);
@@ -415,13 +442,14 @@ mod tests {
                 let shown: Vec<&str> = rows
                     .filter_map(|line| line.trim_start().split([' ', ',']).next())
                     .collect();
-                assert_eq!(shown.join(" "), verbs, "{help}");
+                assert_eq!(&shown, verbs, "{help}");
             }
         }
     }
 
     #[test]
     fn no_two_names_differ_only_by_a_plural() {
+        crate::ALL_MODULES.install();
         each(&grammar(), "allod", &mut |id, command| {
             for name in command.get_subcommands().map(Command::get_name) {
                 let plurals = [
@@ -438,6 +466,7 @@ mod tests {
 
     #[test]
     fn only_the_word_in_saved_receipts_is_a_second_name_and_help_shows_none() {
+        crate::ALL_MODULES.install();
         let mut aliases = Vec::new();
         each(&grammar(), "allod", &mut |id, command| {
             assert_eq!(command.get_visible_aliases().count(), 0, "{id}");
@@ -452,6 +481,7 @@ mod tests {
 
     #[test]
     fn english_help_is_in_the_imperative() {
+        crate::ALL_MODULES.install();
         each(
             &localized_command(Lang::English),
             "allod",
@@ -468,6 +498,7 @@ mod tests {
 
     #[test]
     fn the_description_holds_together() {
+        crate::ALL_MODULES.install();
         for lang in Lang::iter() {
             localized_command(lang).debug_assert();
         }
@@ -475,6 +506,7 @@ mod tests {
 
     #[test]
     fn exit_codes_stand_on_each_page_of_the_manual_and_below_the_help_of_the_whole() {
+        crate::ALL_MODULES.install();
         let names_codes = |command: &Command| {
             let after = command
                 .get_after_long_help()
@@ -515,6 +547,7 @@ mod tests {
 
     #[test]
     fn helping_with_set_warns_of_the_process_list_and_the_shells_history() {
+        crate::ALL_MODULES.install();
         let command = detailed_command(Lang::English);
         let after = command
             .find_subcommand("set")

@@ -190,7 +190,7 @@ fn explain_missing_argument(option: &str, facts: Facts, help: &str) -> Message {
         .replace('|', "-");
     let command = help.trim_end_matches(" --help");
     let words = Vec::from_iter(command.split(' ').skip(1));
-    let example = allod_cli::CliCommand::notes(&words).example.unwrap_or(help);
+    let example = crate::modules::notes(&words).example.unwrap_or(help);
 
     msg!("cli-missing", what, example, command, ..facts)
 }

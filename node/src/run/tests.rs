@@ -699,7 +699,7 @@ async fn a_retired_home_looks_locked_to_background_work_and_not_to_its_owner() {
     let api = allod_daemon::build_api(
         node,
         allod_runtime::computer::COMPUTER,
-        allod_daemon::hooks::HOOKS,
+        Vec::new(),
         Default::default(),
     );
 

@@ -7,6 +7,7 @@ mod demo;
 mod interfaces;
 mod lending;
 mod mixed_versions;
+mod modules;
 mod openapi;
 mod output_contract;
 mod records;

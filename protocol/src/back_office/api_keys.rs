@@ -2,7 +2,7 @@
 //!
 //! A key's row is found by the hash of its secret. The secret itself never reaches the engine.
 
-use std::{fmt, str::FromStr, time::Duration};
+use std::{fmt, str::FromStr};
 
 use serde::{Deserialize, Serialize};
 
@@ -11,20 +11,16 @@ use crate::{
         codec::Coded, id::id, limits::NAME_MAX_BYTES, purpose::Purpose, refusal::Refusal,
         time::Timestamp,
     },
-    peer::{subject, unreviewed::Unreviewed},
+    peer::subject,
     step::{
         store::StoreResult,
         table::{Key, Table},
-        task::Task,
         tx::{StepResult, Tx},
     },
 };
 
 /// Most keys of one company. Listing and removing read them all.
 const KEYS_MAX: usize = 256;
-/// A key's last use is written at most this often, so that a call costs no commit.
-const LAST_USE_WRITE_INTERVAL: Duration = Duration::from_secs(600);
-
 id!(
     /// One key of the gateway. The id is no secret.
     KeyId,
@@ -33,7 +29,7 @@ id!(
 
 /// The SHA-256 of a key's secret.
 #[derive(Clone, Copy, Debug)]
-pub struct SecretHash([u8; 32]);
+pub struct SecretHash(pub [u8; 32]);
 
 impl SecretHash {
     /// Hashes a secret. Secrets are 256 random bits, so a slow hash would add nothing.
@@ -152,12 +148,13 @@ impl ApiKey {
             .collect()
     }
 
-    fn is_valid_at(&self, now: Timestamp) -> bool {
+    /// Whether it has not expired by then.
+    pub fn is_valid_at(&self, now: Timestamp) -> bool {
         self.until.is_none_or(|until| now < until)
     }
 
     /// Validates the key, and stores it under the hash of its secret.
-    pub(crate) fn insert(mut self, tx: &mut Tx<'_>, hash: SecretHash) -> StepResult<Self> {
+    pub fn insert(mut self, tx: &mut Tx<'_>, hash: SecretHash) -> StepResult<Self> {
         subject::require_company(tx)?;
         if !(1..=NAME_MAX_BYTES).contains(&self.name.len())
             || self.name.chars().any(char::is_control)
@@ -193,12 +190,12 @@ impl ApiKey {
 }
 
 /// Loads all API keys, each with the store key of its row.
-fn load_rows(tx: &Tx<'_>) -> StoreResult<Vec<(Key, ApiKey)>> {
+pub fn load_rows(tx: &Tx<'_>) -> StoreResult<Vec<(Key, ApiKey)>> {
     tx.scan_all(&Key::table(Table::ApiKeys))
 }
 
 /// Loads all keys, sorted by name.
-pub(crate) fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<ApiKey>> {
+pub fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<ApiKey>> {
     let mut keys: Vec<_> = load_rows(tx)?.into_iter().map(|(_, key)| key).collect();
     keys.sort_by(|a, b| (&a.name, a.id).cmp(&(&b.name, b.id)));
     Ok(keys)
@@ -222,84 +219,4 @@ pub(crate) fn systems_with_scope(tx: &Tx<'_>, scope: &Scope) -> StoreResult<Vec<
         .filter(|key| key.scopes.contains(scope) && key.is_valid_at(tx.wall()))
         .filter_map(|key| key.system)
         .collect())
-}
-
-/// Lists the keys by name, including expired ones.
-#[derive(Debug)]
-pub struct ListKeys;
-
-impl Task for ListKeys {
-    type Output = Vec<ApiKey>;
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Vec<ApiKey>> {
-        subject::require_company(tx)?;
-        Ok(load_all(tx)?)
-    }
-}
-
-/// Removes the only key that has this name or id prefix, and returns it.
-#[derive(Debug)]
-pub struct RemoveKey(pub String);
-
-impl Task for RemoveKey {
-    type Output = ApiKey;
-    const MAY_USE_RESERVE: bool = true;
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
-        subject::require_company(tx)?;
-
-        let Self(name) = self;
-        let may_be_id = name.len() > KeyId::PREFIX.len();
-        let mut matches = load_rows(tx)?;
-        matches.retain(|(_, key)| {
-            key.name == name || (may_be_id && key.id.to_full_string().starts_with(&name))
-        });
-        if matches.len() > 1 {
-            let ids = matches.iter().map(|(_, key)| key.id.to_full_string());
-            return Err(Refusal::ambiguous(&name, ids).into());
-        }
-
-        let (row_key, key) = matches.pop().ok_or(Refusal::NoKey { name })?;
-        tx.delete(&row_key);
-        Ok(key)
-    }
-}
-
-/// Authenticates a call to the gateway: returns the API key with this secret, and updates the time
-/// of its last use.
-///
-/// # Errors
-/// [`Refusal::Unauthorized`] if there is no such key, it has expired, or it waits for the review
-/// after a restore.
-#[derive(Debug)]
-pub struct UseKey(pub SecretHash);
-
-impl Task for UseKey {
-    type Output = ApiKey;
-    // A system must be able to confirm a purge on a full disk.
-    const MAY_USE_RESERVE: bool = true;
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
-        let Self(SecretHash(hash)) = self;
-        let row_key = Key::api_key(hash);
-        let now = tx.wall();
-
-        let stored = tx.get::<ApiKey>(&row_key)?;
-        let mut key = stored
-            .filter(|key| key.is_valid_at(now))
-            .ok_or(Refusal::Unauthorized {})?;
-        if Unreviewed::load_or_default(tx)?.contains(key.id) {
-            return Err(Refusal::Unauthorized {}.into());
-        }
-
-        let was_noted_recently = key
-            .last_use
-            .is_some_and(|last| (last..last.after(LAST_USE_WRITE_INTERVAL)).contains(&now));
-        if !was_noted_recently {
-            key.last_use = Some(now);
-            tx.mark_routine();
-            tx.put(&row_key, &key);
-        }
-        Ok(key)
-    }
 }

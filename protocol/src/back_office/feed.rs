@@ -38,7 +38,8 @@ const ACTIVITY_RETAINED: u64 = 200;
 pub struct Cursor {
     /// Drawn anew at each restore, after which positions mean something else.
     era: u32,
-    pub(crate) position: u64,
+    /// It grows with each change.
+    pub position: u64,
 }
 
 impl fmt::Display for Cursor {
@@ -66,8 +67,9 @@ impl FromStr for Cursor {
 
 /// The end of the feed.
 #[derive(Clone, Copy, Debug, Default, Serialize, Deserialize)]
-pub(crate) struct FeedHead {
-    pub(crate) last: Cursor,
+pub struct FeedHead {
+    /// The position of the newest change.
+    pub last: Cursor,
     /// The number of the newest [`Activity`].
     activity: u64,
 }
@@ -76,12 +78,12 @@ impl Coded for FeedHead {}
 
 impl FeedHead {
     /// Loads the head, if the feed has one yet.
-    pub(crate) fn find(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
+    pub fn find(tx: &Tx<'_>) -> StoreResult<Option<Self>> {
         tx.get(&Key::meta("feed"))
     }
 
     /// Loads the head of a company's feed. Refuses in a person's home.
-    pub(crate) fn load_for_company(tx: &Tx<'_>) -> StepResult<Self> {
+    pub fn load_for_company(tx: &Tx<'_>) -> StepResult<Self> {
         subject::require_company(tx)?;
         Ok(Self::find(tx)?.unwrap_or_default())
     }
@@ -108,12 +110,12 @@ impl FeedHead {
 
     /// Whether this feed can have issued the cursor: it is from the current era, and not beyond the
     /// feed's end.
-    pub(crate) fn has_issued(&self, cursor: Cursor) -> bool {
+    pub fn has_issued(&self, cursor: Cursor) -> bool {
         cursor.era == self.last.era && cursor.position <= self.last.position
     }
 
     /// Returns the cursor for a position in the feed's current era.
-    pub(crate) fn cursor_at(&self, position: u64) -> Cursor {
+    pub fn cursor_at(&self, position: u64) -> Cursor {
         Cursor {
             position,
             ..self.last
@@ -123,8 +125,9 @@ impl FeedHead {
 
 /// A customer's position in the feed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct FeedEntry {
-    pub(crate) position: u64,
+pub struct FeedEntry {
+    /// The position of their newest change.
+    pub position: u64,
     pub(crate) at: Timestamp,
     /// If the customer signs a head at or after this time, it extends a lease by enough to move
     /// them to the end of the feed.

@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use allod_crypto::{ct_eq, sha256};
+use allod_crypto::sha256;
 use serde::{Deserialize, Serialize};
 use strum::{EnumIter, EnumString, IntoStaticStr};
 
@@ -13,7 +13,6 @@ use crate::{
     model::{
         audit::{Actor, LoginId},
         codec::Coded,
-        limits::NAME_MAX_BYTES,
         path::FieldPath,
         refusal::Refusal,
         time::Timestamp,
@@ -27,9 +26,6 @@ use crate::{
         tx::{StepResult, Tx},
     },
 };
-
-/// Most logins of one company. Signing in reads them all.
-const LOGINS_MAX: usize = 256;
 
 /// What an employee may do. Each role may do all that those before it may.
 #[derive(
@@ -104,7 +100,7 @@ impl Coded for Login {}
 
 impl Login {
     /// Loads all logins, sorted by name.
-    pub(crate) fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
+    pub fn load_all(tx: &Tx<'_>) -> StoreResult<Vec<Self>> {
         let mut logins = tx.scan_values::<Self>(&Key::table(Table::Logins))?;
         logins.sort_by_cached_key(|login| login.name.to_lowercase());
         Ok(logins)
@@ -122,7 +118,7 @@ impl Login {
 
     /// The logins of this name, in any capitals. Two shards of an earlier version may both have added
     /// one.
-    fn find_by_name(tx: &Tx<'_>, name: &str) -> StepResult<Vec<Self>> {
+    pub fn find_by_name(tx: &Tx<'_>, name: &str) -> StepResult<Vec<Self>> {
         subject::require_company(tx)?;
         let name = name.trim().to_lowercase();
         Ok(Self::load_all(tx)?
@@ -134,29 +130,11 @@ impl Login {
 
 /// Whether this step's command has an owner's rights. Only an employee's login with a lower role
 /// lacks them, so any caller that is not a login has them.
-fn has_owner_rights(tx: &Tx<'_>) -> StepResult<bool> {
+pub fn has_owner_rights(tx: &Tx<'_>) -> StepResult<bool> {
     let Some(id) = tx.audit.actor.as_ref().and_then(Actor::login_id) else {
         return Ok(true);
     };
     Ok(Login::load_active(tx, id)?.role == Role::Owner)
-}
-
-/// Checks that its caller may send a credit note, a correction or a file, which only an owner may.
-///
-/// It refuses with [`Refusal::OwnerSendsInvoice`].
-#[derive(Debug)]
-pub struct CheckRestrictedInvoice;
-
-impl Task for CheckRestrictedInvoice {
-    type Output = ();
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        if has_owner_rights(tx)? {
-            Ok(())
-        } else {
-            Err(Refusal::OwnerSendsInvoice {}.into())
-        }
-    }
 }
 
 /// The company's own bank account, which is the only one that any employee may name.
@@ -195,126 +173,10 @@ impl Task for CheckAccounts {
     }
 }
 
-/// Lists the logins by name. The flag beside each says whether it waits for the review after a
-/// restore.
-#[derive(Debug)]
-pub struct ListLogins;
-
-impl Task for ListLogins {
-    type Output = Vec<(bool, Login)>;
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Self::Output> {
-        subject::require_company(tx)?;
-        let unreviewed = Unreviewed::load_or_default(tx)?;
-        Ok(Login::load_all(tx)?
-            .into_iter()
-            .map(|login| (unreviewed.contains(login.id), login))
-            .collect())
-    }
-}
-
-/// Adds a login.
-#[derive(Debug)]
-pub struct AddLogin {
-    /// Up to 64 bytes, beginning with a letter or a digit.
-    pub name: String,
-    /// What the employee may do.
-    pub role: Role,
-    /// The hash of the password.
-    pub password: PasswordHash,
-}
-
-impl Task for AddLogin {
-    type Output = Login;
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Login> {
-        let name = self.name.trim().to_owned();
-        // A name may be an email address, which is how single sign-on knows people.
-        let is_plain = |letter: char| letter.is_alphanumeric() || " .-_@+'’".contains(letter);
-        if name.len() > NAME_MAX_BYTES
-            || !name.starts_with(char::is_alphanumeric)
-            || !name.chars().all(is_plain)
-        {
-            return Err(Refusal::BadLoginName {
-                most: NAME_MAX_BYTES as u64,
-            }
-            .into());
-        }
-
-        if !Login::find_by_name(tx, &name)?.is_empty() {
-            return Err(Refusal::LoginExists { name }.into());
-        }
-
-        if tx.count_up_to(&Key::table(Table::Logins), LOGINS_MAX)? == LOGINS_MAX {
-            return Err(Refusal::TooManyLogins {
-                most: LOGINS_MAX as u64,
-            }
-            .into());
-        }
-
-        let login = Login {
-            id: LoginId::random(tx.rng),
-            name,
-            role: self.role,
-            since: tx.wall(),
-            password: self.password,
-        };
-        tx.put(&Key::login(login.id.into()), &login);
-        Ok(login)
-    }
-}
-
-/// Removes the login of this name. Its lines stay in the audit.
-#[derive(Debug)]
-pub struct RemoveLogin(pub String);
-
-impl Task for RemoveLogin {
-    type Output = Login;
-    const MAY_USE_RESERVE: bool = true;
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Login> {
-        let mut logins = Login::find_by_name(tx, &self.0)?;
-        for login in &logins {
-            tx.delete(&Key::login(login.id.into()));
-        }
-        Ok(logins.pop().ok_or_else(|| Refusal::NoLogin {
-            name: self.0.chars().take(NAME_MAX_BYTES).collect(),
-        })?)
-    }
-}
-
-/// Finds the working login of this name. With a proxy's secret, it finds none unless that is the
-/// right one.
-#[derive(Debug)]
-pub struct FindLogin {
-    /// The login's name, in any capitals.
-    pub name: String,
-    /// The secret that a proxy presented, if one names the employee.
-    pub proxy: Option<ProxySecret>,
-}
-
-impl Task for FindLogin {
-    type Output = Option<Login>;
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<Option<Login>> {
-        if let Some(ProxySecret(presented)) = self.proxy {
-            let stored = tx.get::<ProxySecret>(&ProxySecret::key())?;
-            if !stored.is_some_and(|ProxySecret(stored)| ct_eq(&stored, &presented)) {
-                return Ok(None);
-            }
-        }
-
-        let unreviewed = Unreviewed::load_or_default(tx)?;
-        Ok(Login::find_by_name(tx, &self.name)?
-            .into_iter()
-            .find(|login| !unreviewed.contains(login.id)))
-    }
-}
-
 /// The SHA-256 of the secret of this shard's proxy. Secrets are 256 random bits, so a slow hash
 /// would add nothing.
 #[derive(Debug, Serialize, Deserialize)]
-pub struct ProxySecret([u8; 32]);
+pub struct ProxySecret(pub [u8; 32]);
 
 impl Coded for ProxySecret {}
 
@@ -326,25 +188,7 @@ impl ProxySecret {
     }
 
     /// The key of its row.
-    pub(crate) fn key() -> Key {
+    pub fn key() -> Key {
         Key::meta("proxy")
-    }
-}
-
-/// Replaces the proxy's secret, or removes it.
-#[derive(Debug)]
-pub struct SetProxySecret(pub Option<ProxySecret>);
-
-impl Task for SetProxySecret {
-    type Output = ();
-    const MAY_USE_RESERVE: bool = true;
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<()> {
-        subject::require_company(tx)?;
-        match self.0 {
-            Some(secret) => tx.put(&ProxySecret::key(), &secret),
-            None => tx.delete(&ProxySecret::key()),
-        }
-        Ok(())
     }
 }

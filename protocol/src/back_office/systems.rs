@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     back_office::{
-        api_keys::{self, ApiKey, KeyId, Scope, SecretHash},
+        api_keys::{self, Scope},
         feed::{self, Cursor, FeedEntry, FeedHead},
     },
     model::{
@@ -155,7 +155,8 @@ impl System {
         })?)
     }
 
-    fn require_exists(tx: &Tx<'_>, name: &str) -> StepResult<()> {
+    /// Refuses a name that no system has.
+    pub fn require_exists(tx: &Tx<'_>, name: &str) -> StepResult<()> {
         Self::load(tx, name).map(drop)
     }
 
@@ -169,7 +170,7 @@ impl System {
     }
 
     /// Refuses unless this is a company's home with room for one more system.
-    pub(super) fn require_capacity(tx: &Tx<'_>) -> StepResult<()> {
+    pub fn require_capacity(tx: &Tx<'_>) -> StepResult<()> {
         subject::require_company(tx)?;
         if Self::load_all(tx)?.len() >= SYSTEMS_MAX {
             return Err(Refusal::TooManySystems {
@@ -295,7 +296,7 @@ impl Task for AddSystem {
 
 impl AddSystem {
     /// Stores the system without any checks.
-    pub(super) fn insert(self, tx: &mut Tx<'_>) -> StoreResult<()> {
+    pub fn insert(self, tx: &mut Tx<'_>) -> StoreResult<()> {
         if let Some(webhook) = self.webhook {
             let target = WebhookTarget {
                 system: self.name.clone(),
@@ -350,7 +351,7 @@ impl Task for RemoveSystem {
 
 impl RemoveSystem {
     /// Removes the system, even if it is the mirror.
-    pub(super) fn remove(self, tx: &mut Tx<'_>) -> StepResult<()> {
+    pub fn remove(self, tx: &mut Tx<'_>) -> StepResult<()> {
         System::require_exists(tx, &self.0)?;
         tx.delete(&key(tx, &self.0));
         webhook_slot(&self.0).shred(tx)?;
@@ -387,7 +388,7 @@ impl Task for ConfirmProgress {
 
 impl ConfirmProgress {
     /// Stores the progress, even for the mirror, and releases the purges that waited for it.
-    pub(super) fn confirm(self, tx: &mut Tx<'_>) -> StepResult<()> {
+    pub fn confirm(self, tx: &mut Tx<'_>) -> StepResult<()> {
         let before = System::load(tx, &self.system)?;
         if !FeedHead::load_for_company(tx)?.has_issued(self.cursor) {
             return Err(Refusal::OldCursor {}.into());
@@ -497,51 +498,6 @@ impl SystemView {
             oldest,
             system,
         })
-    }
-}
-
-/// Makes a key of the gateway, which may belong to a system. Its output is that key.
-#[derive(Debug)]
-pub struct AddKey {
-    /// Up to 64 bytes.
-    pub name: String,
-    /// What it may do. At least one is needed.
-    pub scopes: Vec<Scope>,
-    /// The system that stores what this key reads.
-    pub system: Option<String>,
-    /// When it expires. `None` if it never does.
-    pub until: Option<Timestamp>,
-    /// The hash of its secret.
-    pub hash: SecretHash,
-}
-
-impl Task for AddKey {
-    type Output = ApiKey;
-
-    fn run(self, tx: &mut Tx<'_>) -> StepResult<ApiKey> {
-        let Self {
-            name,
-            scopes,
-            system,
-            until,
-            hash,
-        } = self;
-        match system.as_deref() {
-            // Such a key could confirm purges that the mirror has not made.
-            Some(MIRROR) => return Err(Refusal::SystemIsMirror {}.into()),
-            Some(system) => System::require_exists(tx, system)?,
-            None => {}
-        }
-
-        ApiKey {
-            id: KeyId::random(tx.rng),
-            name,
-            scopes,
-            system,
-            until,
-            last_use: None,
-        }
-        .insert(tx, hash)
     }
 }
 

@@ -44,7 +44,7 @@ pub(crate) fn begin_log(tx: &mut Tx<'_>, peer: &Relationship, first: &Paired) ->
 /// Appends the first entry of a log of ours, after a pairing or a restore. Besides `extras`, the
 /// entry carries the list of entry kinds that we read, our live key (a signing key that is in no
 /// backup) and our mailboxes at relays. The list is recorded as sent to this peer.
-pub(crate) fn begin_log_with(
+pub fn begin_log_with(
     tx: &mut Tx<'_>,
     peer: &Relationship,
     first: impl Into<Draft>,

@@ -44,8 +44,7 @@ use crate::{
     step::{
         command::{
             self, AnyCommand, AnyOutput, Command, DeliveryObstacle, EventKind, FieldView,
-            GrantView, GrantedView, ImportPage, Lending, Listing, Mode, NodeKind, PeerState,
-            PeerView, Ticket,
+            GrantView, GrantedView, Lending, Listing, Mode, NodeKind, PeerState, PeerView, Ticket,
         },
         store::StoreResult,
         task::AnyTask,
@@ -56,16 +55,15 @@ use crate::{
 
 /// Whether this command is refused on a full disk. A task is refused only if it turns out to write.
 fn needs_disk_space(command: &AnyCommand) -> bool {
+    if let AnyCommand::Edit(edit) = command {
+        return !edit.is_dry_run();
+    }
     matches!(
         command,
         AnyCommand::Set { .. }
             | AnyCommand::SetAddress { .. }
             | AnyCommand::CompleteAddress { .. }
             | AnyCommand::ReplaceAddress { .. }
-            | AnyCommand::Import {
-                page: ImportPage { dry_run: false, .. }
-            }
-            | AnyCommand::UndoImport { .. }
             | AnyCommand::Invite { .. }
             | AnyCommand::AddCode { .. }
             | AnyCommand::AddCheckoutCode { .. }
@@ -115,8 +113,7 @@ impl EngineState {
             AnyCommand::WithActor(..)
             | AnyCommand::ReadAudit { .. }
             | AnyCommand::LimitsReached { .. }
-            | AnyCommand::Import { .. }
-            | AnyCommand::UndoImport { .. }
+            | AnyCommand::Edit(_)
             | AnyCommand::AddCode { .. }
             | AnyCommand::AddCheckoutCode { .. }
             | AnyCommand::Codes { .. }
@@ -176,16 +173,7 @@ impl EngineState {
                 lines,
                 beside,
             } => return self.set_address(tx, ticket, &records, &lines, &beside),
-            AnyCommand::Import { page } => command::Import::box_output(self.import_page(tx, page)?),
-            AnyCommand::UndoImport {
-                import,
-                consent,
-                after,
-                later,
-            } => {
-                let undone = self.undo_import(tx, &import, consent, after.as_ref(), &later)?;
-                command::UndoImport::box_output(undone)
-            }
+            AnyCommand::Edit(edit) => self.run_edit(tx, edit)?,
             AnyCommand::Get {
                 paths, from: None, ..
             } => command::Get::box_output(read_own_fields(tx, &paths)?),

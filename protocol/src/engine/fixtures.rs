@@ -1,200 +1,42 @@
 //! Test fixtures: our engine on an in-memory store, and peers with real keys that can send
 //! anything.
 
-use std::{cell::Cell, collections::BTreeMap, convert::Infallible, time::Duration};
+mod store;
 
-use allod_crypto::{
-    AgreementIdentity, MessageKind, Protection, RelationshipSecret, SecretKey, SessionInitiator,
-    SessionKeys, SigningIdentity, Vault, session::answer, sha256,
-};
-use rand_core::{TryCryptoRng, TryRng, utils};
+use std::{collections::BTreeMap, time::Duration};
 
+use allod_crypto::{MessageKind, SessionInitiator, SessionKeys, Vault, session::answer};
+
+pub use self::store::{Memory, TestRng, now, vault};
+use self::store::{name16, relationship};
 use crate::{
     dispatch::kinds::Body,
     engine::{Engine, Settings, Step},
     exchanges::rekey,
     model::{
         codec::Coded,
-        id::{Exchange, Link, LogId, OutboundId, RelationshipId, RouteId, THROUGH_RELAY},
+        id::{Exchange, Link, OutboundId, RelationshipId, THROUGH_RELAY},
         refusal::Refusal,
-        time::{Now, Timestamp},
+        time::Now,
     },
     peer::{
         log,
-        relationship::{NewRelationship, Relationship, Side},
+        relationship::{Relationship, Side},
     },
     step::{
         command::{Command, NodeKind, PeerState, Ticket},
         effect::{Channel, Effect, Message},
         event::Event,
-        store::{Batch, Row, StoreResult, View},
         tx::Tx,
     },
     wire::{
-        body::Profile,
         header::{Acknowledged, ENTRY_DOMAIN, Header},
         session::{PROTOCOL, SessionAnswer, SessionId, SessionRequest, SyncMessage},
     },
 };
 
-const T0: u64 = 1_795_000_000_000;
-
-/// A deterministic random source that returns SHA-256 of a counter.
-#[derive(Default)]
-pub struct TestRng(u64);
-
-impl TryRng for TestRng {
-    type Error = Infallible;
-
-    fn try_next_u32(&mut self) -> Result<u32, Infallible> {
-        utils::next_word_via_fill(self)
-    }
-
-    fn try_next_u64(&mut self) -> Result<u64, Infallible> {
-        utils::next_word_via_fill(self)
-    }
-
-    fn try_fill_bytes(&mut self, bytes: &mut [u8]) -> Result<(), Infallible> {
-        for chunk in bytes.chunks_mut(32) {
-            self.0 += 1;
-            chunk.copy_from_slice(&sha256(&[&self.0.to_le_bytes()])[..chunk.len()]);
-        }
-        Ok(())
-    }
-}
-
-impl TryCryptoRng for TestRng {}
-
-/// An in-memory store, with the number of rows that scans have read, and the rows and bytes of all
-/// reads.
-#[derive(Default)]
-pub struct Memory(
-    pub BTreeMap<Vec<u8>, Vec<u8>>,
-    pub Cell<usize>,
-    pub Cell<(usize, usize)>,
-);
-
-impl Memory {
-    fn count_read(&self, value: &[u8]) {
-        self.2
-            .update(|(rows, bytes)| (rows + 1, bytes + value.len()));
-    }
-
-    pub fn apply(&mut self, batch: &Batch) {
-        for (key, value) in batch.writes() {
-            match value {
-                Some(value) => drop(self.0.insert(key.to_vec(), value.to_vec())),
-                None => drop(self.0.remove(key)),
-            }
-        }
-    }
-}
-
-impl View for Memory {
-    fn get(&self, key: &[u8]) -> StoreResult<Option<Vec<u8>>> {
-        Ok(self
-            .0
-            .get(key)
-            .inspect(|value| self.count_read(value))
-            .cloned())
-    }
-
-    fn scan(&self, prefix: &[u8], after: Option<&[u8]>, limit: usize) -> StoreResult<Vec<Row>> {
-        let rows = self
-            .0
-            .range(prefix.to_vec()..)
-            .take_while(|(key, _)| key.starts_with(prefix));
-        let rows = rows
-            .filter(|(key, _)| after.is_none_or(|after| key.as_slice() > after))
-            .take(limit);
-        let rows: Vec<Row> = rows
-            .map(|(key, value)| (key.clone(), value.clone()))
-            .collect();
-        self.1.set(self.1.get() + rows.len());
-        rows.iter().for_each(|(_, value)| self.count_read(value));
-        Ok(rows)
-    }
-}
-
-pub fn now() -> Now {
-    Now {
-        wall: Timestamp::from_millis(T0),
-        running: Duration::from_secs(1),
-    }
-}
-
 fn settings() -> Settings {
     Settings::new("ours", NodeKind::Company)
-}
-
-pub fn vault(rng: &mut TestRng) -> Vault {
-    Vault::create(Protection::None, rng).0
-}
-
-fn name32(of: &str) -> [u8; 32] {
-    sha256(&[of.as_bytes()])
-}
-
-fn name16(of: &str) -> [u8; 16] {
-    *name32(of).first_chunk().unwrap()
-}
-
-/// Creates the rows for one side of a relationship. All keys are derived from the name `peer`, so
-/// both sides match.
-fn relationship(tx: &mut Tx<'_>, side: Side, peer: &str, state: PeerState) -> RelationshipId {
-    let of = |side: Side, what: &str| format!("{side:?} {peer} {what}");
-    let other = if side == Side::Inviter {
-        Side::Scanner
-    } else {
-        Side::Inviter
-    };
-    let signing = |side| SigningIdentity::from_bytes(&name32(&of(side, "signing")));
-    let agreement = |side| AgreementIdentity::from_bytes(&name32(&of(side, "agreement")));
-    let route = |side| RouteId::from_bytes(name16(&of(side, "route")));
-    let log = |side| LogId::from_bytes(name16(&of(side, "log")));
-    let key = |what| SecretKey::from_bytes(name32(&format!("{peer} {what}")));
-
-    let new = NewRelationship {
-        side,
-        petname: peer.to_owned(),
-        their_profile: Profile {
-            name: peer.to_owned(),
-            kind: NodeKind::Person,
-            addresses: Vec::new(),
-            hint_topic: 0,
-        },
-        tag: name32(peer),
-        my_route: route(side),
-        their_route: route(other),
-        my_log: log(side),
-        their_log: log(other),
-        signing: signing(side),
-        agreement: agreement(side),
-        their_verify_key: signing(other).public().to_bytes(),
-        their_static_key: agreement(other).public(),
-        keys: RelationshipSecret::next(&key("rekey"), key("one"), key("other"), peer.as_bytes())
-            .into_key_schedule(),
-    };
-    let until = tx.wall().after(Duration::from_secs(600));
-    let mut relationship = Relationship::create(tx, new, until).unwrap();
-
-    if state == PeerState::Paired {
-        relationship.state = state;
-        relationship.confirmed_here = true;
-        relationship.confirmed_there = true;
-        relationship.save(tx);
-        let paired = Body::Paired(crate::wire::body::Paired {
-            profile: relationship.their_profile.clone(),
-        });
-        crate::dispatch::capability_entries::begin_log_with(
-            tx,
-            &relationship,
-            &paired,
-            Default::default(),
-        )
-        .unwrap();
-    }
-    relationship.id
 }
 
 /// Wraps a body as raw bytes, which bypasses the check that the peer can read it.

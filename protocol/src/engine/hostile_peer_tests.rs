@@ -19,11 +19,8 @@ use crate::{
     model::{
         codec::Coded,
         id::{AskId, GrantId, Pseudonym, RelationshipId},
-        limits::{
-            ENTRY_MAX_BYTES, EPOCH_MAX, FIELDS_PER_RECORD_MAX, REKEY_EVERY, REKEYS_AHEAD_MAX,
-            TEXT_MAX_BYTES,
-        },
-        path::{FieldName, FieldPath, Path},
+        limits::{ENTRY_MAX_BYTES, EPOCH_MAX, REKEY_EVERY, REKEYS_AHEAD_MAX, TEXT_MAX_BYTES},
+        path::{FieldPath, Path},
         purpose::Purpose,
         refusal::{Code, Refusal},
         time::Timestamp,
@@ -42,7 +39,7 @@ use crate::{
         grant::Grant,
     },
     step::{
-        command::{self, ImportItem, Input, Lending, Mode, Page, PeerState, SetItem},
+        command::{self, Input, Lending, Mode, Page, PeerState, SetItem},
         event::Event,
         secret::StoredKey,
         table::{Key, Table},
@@ -910,33 +907,6 @@ fn a_live_read_is_answered_by_the_record_that_was_asked_for_alone() {
         let read = matches!(ours.reply::<command::Get>(), Ok(Some(_)));
         assert_eq!((answered, read), (record == wanted, record == wanted));
     }
-}
-
-#[test]
-fn a_record_reads_back_however_long_the_name_of_its_file_is() {
-    let (mut ours, _) = one(PeerState::Paired);
-    let record = "contact/me".parse().unwrap();
-    let field = |number: usize| {
-        (
-            FieldName::parse(&format!("f{number}")).unwrap(),
-            Value::text("x".repeat(1_000)),
-        )
-    };
-    let fields = (0..FIELDS_PER_RECORD_MAX).map(field).collect();
-    let source = format!("import:{}", "é".repeat(10_000));
-    ours.does(command::Import::new(
-        vec![ImportItem::new(record, fields)],
-        &source,
-    ))
-    .unwrap();
-    let page = Page {
-        limit: 10,
-        after: None,
-    };
-    let Ok(Some(exported)) = ours.does(view::Export { kind: None, page }) else {
-        panic!("an export")
-    };
-    assert_eq!(exported.items[0].fields.len(), FIELDS_PER_RECORD_MAX);
 }
 
 #[test]

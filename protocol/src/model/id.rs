@@ -239,7 +239,7 @@ impl RelationshipId {
 }
 
 /// The written form of an id: the prefix, and 26 letters of Base32.
-pub(crate) fn format_id(prefix: &str, bytes: &[u8; 16]) -> String {
+pub fn format_id(prefix: &str, bytes: &[u8; 16]) -> String {
     let number = u128::from_be_bytes(*bytes);
     let mut text = String::with_capacity(prefix.len() + 26);
     text.push_str(prefix);

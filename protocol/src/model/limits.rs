@@ -24,7 +24,7 @@ pub(crate) const MESSAGE_MAX_BYTES: usize = 1024 * 1024;
 pub const FIELDS_PER_RECORD_MAX: usize = 512;
 /// Longest source of a field, such as a file name. A record's row holds one per field, and must fit
 /// in a message.
-pub(crate) const SOURCE_MAX_BYTES: usize = 256;
+pub const SOURCE_MAX_BYTES: usize = 256;
 /// Most scalars in a list, or pairs in a map.
 pub const ITEMS_PER_VALUE_MAX: usize = 1024;
 /// Most held-back changes that an import lists: more than anybody reads.
@@ -33,16 +33,16 @@ pub const HELD_BACK_MAX: usize = 1_000;
 pub const IMPORT_LISTED_MAX: usize = 100;
 /// Most tags that the plan of an import looks up in one step. In the store's order they take a few
 /// milliseconds.
-pub(crate) const IMPORT_LOOKUPS_MAX: usize = 6_000;
+pub const IMPORT_LOOKUPS_MAX: usize = 6_000;
 /// A large import spreads its writes over at least this many steps, so that none rewrites many
 /// packs of a large home.
 pub const IMPORT_STEPS_MIN: usize = 32;
 /// Most records in one row of an import's notes, which are undone in one step.
-pub(crate) const UNDONE_PER_STEP_MAX: usize = 500;
+pub const UNDONE_PER_STEP_MAX: usize = 500;
 /// Most file names that are kept for one import.
-pub(crate) const IMPORT_SOURCES_MAX: usize = 64;
+pub const IMPORT_SOURCES_MAX: usize = 64;
 /// Most writes in one step, so that commits stay short and others wait little.
-pub(crate) const STEP_WRITES_MAX: usize = 1_000;
+pub const STEP_WRITES_MAX: usize = 1_000;
 /// Most bytes written in one step. A single value of the largest size may exceed it.
 pub const STEP_MAX_BYTES: usize = 256 * 1024;
 /// Most selectors in one ask or grant.

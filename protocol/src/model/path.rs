@@ -110,7 +110,7 @@ impl FieldName {
     }
 
     /// A name that is known to be valid, such as a literal.
-    pub(crate) fn from_literal(text: &str) -> Self {
+    pub fn from_literal(text: &str) -> Self {
         Self::parse(text).expect("a plain name")
     }
 

@@ -789,7 +789,7 @@ refusals! {
 impl Refusal {
     /// The refusal for an abbreviated id, `beginning`, that matches all of `ids`. It lists the
     /// first five.
-    pub(crate) fn ambiguous(beginning: &str, ids: impl Iterator<Item = String>) -> Self {
+    pub fn ambiguous(beginning: &str, ids: impl Iterator<Item = String>) -> Self {
         Self::Ambiguous {
             beginning: beginning.to_owned(),
             fits: join_first_ids(ids),

@@ -203,7 +203,7 @@ impl Kind {
 }
 
 /// Strips a number from 2 upwards, so `email_2` gives `email`. Returns `None` if the name has none.
-pub(crate) fn strip_number_suffix(name: &str) -> Option<&str> {
+pub fn strip_number_suffix(name: &str) -> Option<&str> {
     let (base, number) = name.rsplit_once('_')?;
     let is_number = !number.is_empty() && number.bytes().all(|b| b.is_ascii_digit());
     let is_two_or_more = is_number && !number.starts_with('0') && number != "1";

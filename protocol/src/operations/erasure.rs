@@ -80,18 +80,20 @@ struct ErasedRecord {
 
 /// What an import finds under the tag of an erased record or of a dropped customer number.
 #[derive(Clone, Debug, Serialize, Deserialize)]
-pub(crate) struct Trace {
-    pub(crate) person: RelationshipId,
+pub struct Trace {
+    /// The customer who asked for the erasure.
+    pub person: RelationshipId,
     /// The tags of the erased fields. `None` if the whole record went.
-    pub(crate) fields: Option<Vec<[u8; 8]>>,
+    pub fields: Option<Vec<[u8; 8]>>,
     /// The tag of the customer number that the record carried.
-    pub(crate) number: Option<[u8; 16]>,
+    pub number: Option<[u8; 16]>,
 }
 
 impl Coded for Trace {}
 
 impl Trace {
-    pub(crate) fn find(tx: &Tx<'_>, tag: [u8; 16]) -> StoreResult<Option<Self>> {
+    /// The trace under this tag, if there is one.
+    pub fn find(tx: &Tx<'_>, tag: [u8; 16]) -> StoreResult<Option<Self>> {
         tx.get(&Key::erased_tag(tag))
     }
 
@@ -350,12 +352,12 @@ fn find_erasure(
 }
 
 /// Whether any erasure has left a trace that imports must look for.
-pub(crate) fn has_traces(tx: &Tx<'_>) -> StoreResult<bool> {
+pub fn has_traces(tx: &Tx<'_>) -> StoreResult<bool> {
     tx.has_any(&Key::table(Table::ErasedTags))
 }
 
 /// The keyed tag of a customer number.
-pub(crate) fn number_tag(tx: &Tx<'_>, number: &str) -> [u8; 16] {
+pub fn number_tag(tx: &Tx<'_>, number: &str) -> [u8; 16] {
     tx.petname_tag(&normalise_label(number))
 }
 

@@ -246,60 +246,7 @@ fn approve_gifts(tx: &mut Tx<'_>, unreviewed: &mut Unreviewed) {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
-    use crate::{
-        back_office::{
-            mirror::{DatabaseName, DatabaseUrl, ReadMirror, SetMirror},
-            systems::{AddSystem, ListSystems, Webhook},
-        },
-        engine::fixtures::Ours,
-        model::{codec, relay::Proxy},
-        operations::backup::export_row,
-        peer::relationship::Side,
-        step::{command::PeerState, tx::open_row},
-    };
-
-    #[test]
-    fn outside_secrets_reach_no_backup() {
-        let (mut home, _) = Ours::with(Side::Inviter, &["ana"], PeerState::Paired);
-        let webhook = Webhook {
-            url: "https://crm.example/?token=sesame".to_owned(),
-            secret: "whsec_sesame".to_owned(),
-        };
-        let add_system = AddSystem {
-            name: "crm".to_owned(),
-            answers_rights: false,
-            webhook: Some(webhook.clone()),
-        };
-        let proxy_url = "socks5://sesame:sesame@proxy.example:1080";
-        let relay = relays::Relay {
-            url: RelayUrl::parse("relay.example").unwrap(),
-            proxy: Some(Proxy::new(proxy_url)),
-            sells: Vec::new(),
-            areas: Vec::new(),
-        };
-        let database_url = "postgresql://shop:sesame@db";
-        let set_mirror = SetMirror {
-            database: DatabaseName {
-                location: "db".to_owned(),
-                selection_hash: [0; 32],
-            },
-            url: DatabaseUrl(database_url.to_owned()),
-        };
-        home.does(add_system).unwrap();
-        home.does(relays::ManageRelays::Add(relay)).unwrap();
-        home.does(set_mirror).unwrap();
-
-        let mut relays = home.does(relays::ManageRelays::List).unwrap().unwrap();
-        assert_eq!(relays.remove(0).proxy.unwrap().url(), Some(proxy_url));
-        let systems = home.does(ListSystems).unwrap().unwrap();
-        assert_eq!(systems[0].webhook, Some(webhook));
-        let mirror = home.does(ReadMirror).unwrap().unwrap();
-        assert_eq!(mirror.url.unwrap().0, database_url);
-
-        let backup = home.sees(opened_backup);
-        assert!(backup.contains("proxy.example") && !backup.contains("sesame"));
-    }
+    use crate::model::{codec, relay::Proxy};
 
     #[test]
     fn a_proxy_that_lacks_its_login_has_no_url_and_one_that_needs_none_keeps_its_own() {
@@ -311,19 +258,5 @@ mod tests {
         let tor = "socks5://127.0.0.1:9050";
         assert_eq!(as_stored(tor).url(), Some(tor));
         assert_eq!(as_stored("socks5://ana:sesame@127.0.0.1:9050").url(), None);
-    }
-
-    /// All that a backup holds of the sealed rows, opened.
-    fn opened_backup(tx: &mut Tx<'_>) -> String {
-        let (view, vault) = tx.snapshot();
-        let mut text = String::new();
-        for (key, stored) in view.scan(&[], None, usize::MAX).unwrap() {
-            if let Some(exported) = export_row(vault, &key, &stored, tx.rng).unwrap()
-                && let Ok((_, plain)) = open_row(vault, &key, &exported)
-            {
-                text += &String::from_utf8_lossy(&plain);
-            }
-        }
-        text
     }
 }

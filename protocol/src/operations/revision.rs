@@ -118,11 +118,11 @@ pub(crate) fn is_removal(command: &AnyCommand) -> bool {
         AnyCommand::WithActor(_, inner)
         | AnyCommand::WithRider(_, inner)
         | AnyCommand::WithAnswers(_, inner) => is_removal(inner),
+        AnyCommand::Edit(edit) => edit.is_removal(),
         AnyCommand::Ending(..)
         | AnyCommand::Remove { .. }
         | AnyCommand::RemoveAddress { .. }
         | AnyCommand::RemoveGift { .. }
-        | AnyCommand::UndoImport { .. }
         | AnyCommand::ReplaceAddress { .. }
         | AnyCommand::RevokeGrant { .. }
         | AnyCommand::RevokePeer { .. }

@@ -81,10 +81,7 @@ fn suspend(tx: &mut Tx<'_>, number: u8, is_behind: bool) -> StoreResult<()> {
 mod tests {
     use super::*;
     use crate::{
-        back_office::{
-            api_keys::{Scope, SecretHash},
-            systems::AddKey,
-        },
+        back_office::api_keys::{ApiKey, KeyId, Scope, SecretHash},
         engine::{Settings, fixtures::Ours},
         model::refusal::Refusal,
         operations::review::{ALL, Approve, List},
@@ -136,14 +133,17 @@ mod tests {
     /// A company with a key and a code, which has applied three changes of other shards.
     fn company() -> Ours {
         let (mut home, _) = Ours::with(Side::Inviter, &["ana"], PeerState::Paired);
-        let key = AddKey {
-            name: "site".to_owned(),
-            scopes: vec![Scope::Feed],
-            system: None,
-            until: None,
-            hash: SecretHash::from_secret(b"secret"),
-        };
-        home.does(key).unwrap();
+        home.begins_again_with(|tx| {
+            let key = ApiKey {
+                id: KeyId::random(tx.rng),
+                name: "site".to_owned(),
+                scopes: vec![Scope::Feed],
+                system: None,
+                until: None,
+                last_use: None,
+            };
+            key.insert(tx, SecretHash::from_secret(b"secret")).unwrap();
+        });
         home.does(add_code()).unwrap();
 
         let row = VersionRow {

@@ -90,7 +90,7 @@ impl ChosenLabels {
     }
 
     /// The relationships that have this label. The match is case-sensitive.
-    pub(crate) fn peers_with_label(tx: &Tx<'_>, label: &str) -> StoreResult<Vec<RelationshipId>> {
+    pub fn peers_with_label(tx: &Tx<'_>, label: &str) -> StoreResult<Vec<RelationshipId>> {
         let keys = tx.scan_keys(&index_prefix(tx, &normalise_label(label)))?;
         Ok(keys
             .into_iter()
@@ -100,7 +100,7 @@ impl ChosenLabels {
 
     /// Lets a remote store fetch, with two round trips, the relationships that have these labels or
     /// whole ids, and their labels.
-    pub(crate) fn prefetch_named<'a>(
+    pub fn prefetch_named<'a>(
         tx: &Tx<'_>,
         names: impl Iterator<Item = &'a String> + Clone,
     ) -> StoreResult<()> {
@@ -142,7 +142,7 @@ impl ChosenLabels {
 }
 
 /// A label as it is stored: trimmed, and in NFC.
-pub(crate) fn normalise_label(label: &str) -> String {
+pub fn normalise_label(label: &str) -> String {
     label.trim().nfc().collect()
 }
 

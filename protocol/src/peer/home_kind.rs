@@ -25,7 +25,7 @@ pub(crate) fn load_home_kind(tx: &Tx<'_>) -> StoreResult<Option<HomeKindRow>> {
 
 /// Whether this is a company's home, which keeps records about others.
 #[inline]
-pub(crate) fn is_company(tx: &Tx<'_>) -> StoreResult<bool> {
+pub fn is_company(tx: &Tx<'_>) -> StoreResult<bool> {
     if IS_PHONE_BUILD {
         return Ok(false);
     }

@@ -10,7 +10,7 @@
 
 use serde::{Deserialize, Serialize};
 
-pub(crate) use super::home_kind::is_company;
+pub use super::home_kind::is_company;
 pub(crate) use super::home_kind::{HomeKindRow, load_home_kind};
 use crate::{
     model::{
@@ -51,7 +51,7 @@ pub(crate) struct SubjectIndexRow {
 impl Coded for SubjectIndexRow {}
 
 /// Refuses unless this is a company's home.
-pub(crate) fn require_company(tx: &Tx<'_>) -> StepResult<()> {
+pub fn require_company(tx: &Tx<'_>) -> StepResult<()> {
     if is_company(tx)? {
         Ok(())
     } else {
@@ -71,7 +71,7 @@ pub fn load_subject(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<RecordSubje
 
 /// To whom a record may go. That is whom it is about, except for a record of the kind [`ONLY_FOR`],
 /// which goes only to the peer that its id names.
-pub(crate) fn load_audience(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<RecordSubject> {
+pub fn load_audience(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<RecordSubject> {
     if record.kind.as_str() == ONLY_FOR {
         return Ok(RelationshipId::parse(record.id.as_str())
             .map_or(RecordSubject::Nobody, RecordSubject::Peer));
@@ -99,7 +99,7 @@ pub fn subject_name(tx: &Tx<'_>, record: &RecordPath) -> StoreResult<Option<Stri
 
 /// A name that means this peer and no other: the first label chosen by our side that no other peer
 /// has, or else its whole id.
-pub(crate) fn unambiguous_name(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<String> {
+pub fn unambiguous_name(tx: &Tx<'_>, peer: RelationshipId) -> StoreResult<String> {
     for name in ChosenLabels::load_or_default(tx, peer)?.labels() {
         if ChosenLabels::peers_with_label(tx, name)? == [peer] {
             return Ok(name.to_owned());

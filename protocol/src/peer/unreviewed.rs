@@ -13,7 +13,7 @@ use crate::{
 
 /// What still waits for review after a company's restore, or after a shard's first start alone.
 #[derive(Debug, Default, Serialize, Deserialize)]
-pub(crate) struct Unreviewed {
+pub struct Unreviewed {
     /// The list of systems may be incomplete, so no purge is confirmed.
     pub(crate) systems: bool,
     /// The gateway's keys, the logins and the counter codes that are off.
@@ -36,7 +36,8 @@ pub(crate) enum SharingReview {
 impl Coded for Unreviewed {}
 
 impl Unreviewed {
-    pub(crate) fn load_or_default(tx: &Tx<'_>) -> StoreResult<Self> {
+    /// Loads the row. Without one, nothing waits.
+    pub fn load_or_default(tx: &Tx<'_>) -> StoreResult<Self> {
         Ok(tx.get(&Key::meta("unreviewed"))?.unwrap_or_default())
     }
 
@@ -45,7 +46,7 @@ impl Unreviewed {
     }
 
     /// Whether this API key, login or counter code is off until it is reviewed.
-    pub(crate) fn contains(&self, id: impl Into<[u8; 16]>) -> bool {
+    pub fn contains(&self, id: impl Into<[u8; 16]>) -> bool {
         self.ids.contains(&id.into())
     }
 }

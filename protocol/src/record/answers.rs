@@ -178,7 +178,7 @@ pub(crate) fn is_unchanged_since(
 }
 
 /// Refuses to write a record that would look like a computed answer.
-pub(crate) fn reject_computed_kind(kind: &Kind) -> Result<(), Refusal> {
+pub fn reject_computed_kind(kind: &Kind) -> Result<(), Refusal> {
     if kind.is_computed() {
         Err(Refusal::AnswersAreComputed {})
     } else {

@@ -18,19 +18,20 @@ const SAME_IDENTITY_MAX: usize = 16;
 
 /// A source's own identifier of a record, blinded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct BlindedSourceId {
+pub struct BlindedSourceId {
     /// The tag of its prefix, such as `uid:`.
-    pub(crate) prefix_tag: [u8; 16],
+    pub prefix_tag: [u8; 16],
     /// The tag of the whole identifier.
-    pub(crate) full_tag: [u8; 16],
+    pub full_tag: [u8; 16],
 }
 
 /// A record that an identity tag leads to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct IndexedRecord {
-    pub(crate) record: [u8; 16],
+pub struct IndexedRecord {
+    /// The tag of the record.
+    pub record: [u8; 16],
     /// The identifier that it came with.
-    pub(crate) source_id: Option<BlindedSourceId>,
+    pub source_id: Option<BlindedSourceId>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -38,7 +39,7 @@ pub(super) struct IdentityRow(Vec<IndexedRecord>);
 
 /// Returns the records that were imported with this identity tag (a blinded identifier or natural
 /// key), oldest first. Some of them may not exist any more.
-pub(crate) fn lookup(tx: &Tx<'_>, identity_tag: [u8; 16]) -> StoreResult<Vec<IndexedRecord>> {
+pub fn lookup(tx: &Tx<'_>, identity_tag: [u8; 16]) -> StoreResult<Vec<IndexedRecord>> {
     let IdentityRow(records) = tx
         .get_packed(&Key::identity(identity_tag))?
         .unwrap_or_default();
@@ -48,11 +49,7 @@ pub(crate) fn lookup(tx: &Tx<'_>, identity_tag: [u8; 16]) -> StoreResult<Vec<Ind
 /// Adds a record to the index under an identity tag (a blinded identifier or natural key). If the
 /// record is already there, only a new source id is stored. A record is not added to a tag that has
 /// [`SAME_IDENTITY_MAX`].
-pub(crate) fn insert(
-    tx: &mut Tx<'_>,
-    identity_tag: [u8; 16],
-    entry: IndexedRecord,
-) -> StoreResult<()> {
+pub fn insert(tx: &mut Tx<'_>, identity_tag: [u8; 16], entry: IndexedRecord) -> StoreResult<()> {
     let mut entries = lookup(tx, identity_tag)?;
     match entries
         .iter()

@@ -18,7 +18,7 @@ impl Coded for DigestsRow {}
 
 /// The digests of one record.
 #[derive(Debug)]
-pub(crate) struct ImportDigests {
+pub struct ImportDigests {
     key: Key,
     row: DigestsRow,
     was_stored: bool,
@@ -27,7 +27,7 @@ pub(crate) struct ImportDigests {
 
 impl ImportDigests {
     /// The digests of a record that was never imported.
-    pub(crate) fn empty(record: [u8; 16]) -> Self {
+    pub fn empty(record: [u8; 16]) -> Self {
         Self {
             key: Key::import_digests(record),
             row: DigestsRow::default(),
@@ -37,7 +37,7 @@ impl ImportDigests {
     }
 
     /// Loads the digests of the record with this tag. They are empty if none are stored.
-    pub(crate) fn load(tx: &Tx<'_>, record: [u8; 16]) -> StoreResult<Self> {
+    pub fn load(tx: &Tx<'_>, record: [u8; 16]) -> StoreResult<Self> {
         let key = Key::import_digests(record);
         let row: Option<DigestsRow> = tx.get(&key)?;
         Ok(Self {
@@ -48,12 +48,13 @@ impl ImportDigests {
         })
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    /// Whether no field has a digest.
+    pub fn is_empty(&self) -> bool {
         self.row.0.is_empty()
     }
 
     /// The digest of the value that was last imported into this field.
-    pub(crate) fn get(&self, tx: &Tx<'_>, name: &FieldName) -> Option<[u8; 8]> {
+    pub fn get(&self, tx: &Tx<'_>, name: &FieldName) -> Option<[u8; 8]> {
         if self.is_empty() {
             return None;
         }
@@ -66,18 +67,18 @@ impl ImportDigests {
     }
 
     /// Whether any field was imported with this value.
-    pub(crate) fn contains_value(&self, tx: &Tx<'_>, value: &Value) -> bool {
+    pub fn contains_value(&self, tx: &Tx<'_>, value: &Value) -> bool {
         let digest = tx.value_tag(value);
         self.row.0.iter().any(|(_, known)| *known == digest)
     }
 
     /// Remembers the value that was imported into this field.
-    pub(crate) fn insert(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
+    pub fn insert(&mut self, tx: &Tx<'_>, name: &FieldName, value: &Value) {
         self.set(tx.field_tag(name), Some(tx.value_tag(value)));
     }
 
     /// Sets the digest of the field with this tag, or removes it if `digest` is `None`.
-    pub(crate) fn set(&mut self, field: [u8; 8], digest: Option<[u8; 8]>) {
+    pub fn set(&mut self, field: [u8; 8], digest: Option<[u8; 8]>) {
         let count_before = self.row.0.len();
         self.row.0.retain(|(existing, _)| *existing != field);
         self.changed |= self.row.0.len() != count_before;
@@ -89,13 +90,13 @@ impl ImportDigests {
     }
 
     /// Removes all digests. [`Self::save`] then deletes the stored row.
-    pub(crate) fn clear(&mut self) {
+    pub fn clear(&mut self) {
         self.changed |= self.was_stored;
         self.row.0.clear();
     }
 
     /// Writes the row if it changed, or deletes it if it became empty.
-    pub(crate) fn save(self, tx: &mut Tx<'_>) {
+    pub fn save(self, tx: &mut Tx<'_>) {
         if !self.changed {
             return;
         }

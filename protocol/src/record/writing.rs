@@ -178,7 +178,7 @@ pub(crate) fn write_field(
 /// the later one wins.
 ///
 /// Returns the numbers of added records and fields, which the caller passes to [`add_to_counts`].
-pub(crate) fn insert_record(
+pub fn insert_record(
     tx: &mut Tx<'_>,
     kind: [u8; 8],
     tag: [u8; 16],
@@ -284,7 +284,7 @@ pub fn remove(
 /// removed fields. A record goes with its last field.
 ///
 /// Unlike [`remove`], it stores no digests of the removed values, so an import can bring them back.
-pub(crate) fn remove_without_digests(
+pub fn remove_without_digests(
     tx: &mut Tx<'_>,
     record: &RecordPath,
     field: Option<&FieldName>,
@@ -370,7 +370,7 @@ fn to_removed(record: &RecordPath, field: &FieldRow) -> RemovedField {
 }
 
 /// Adds new records and fields to the counts.
-pub(crate) fn add_to_counts(tx: &mut Tx<'_>, added: Counts) -> StoreResult<()> {
+pub fn add_to_counts(tx: &mut Tx<'_>, added: Counts) -> StoreResult<()> {
     if added == Counts::default() {
         return Ok(());
     }
@@ -389,22 +389,27 @@ fn update_counts(tx: &mut Tx<'_>, change: impl FnOnce(&mut Counts)) -> StoreResu
 
 /// Whether any record was ever removed. If none was, the lookup of tombstones is skipped.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Tombstones {
+pub enum Tombstones {
+    /// None was.
     Absent,
+    /// Some may have been.
     Possible,
 }
 
 /// A record being edited. Its row is read once and written once, however many fields change.
-pub(crate) struct RecordEditor<'r> {
-    pub(crate) record: &'r RecordPath,
+pub struct RecordEditor<'r> {
+    /// Its path.
+    pub record: &'r RecordPath,
     key: Key,
     tag: [u8; 16],
-    pub(crate) row: RecordRow,
-    pub(crate) is_new: bool,
+    /// Its row, with the changes so far.
+    pub row: RecordRow,
+    /// Whether it did not exist before.
+    pub is_new: bool,
     fields_before: usize,
     changed: bool,
     /// The digests of imported values, loaded when needed.
-    pub(crate) import_digests: Option<ImportDigests>,
+    pub import_digests: Option<ImportDigests>,
 }
 
 impl<'r> RecordEditor<'r> {
@@ -413,7 +418,7 @@ impl<'r> RecordEditor<'r> {
     }
 
     /// Starts editing a record whose row was already read.
-    pub(crate) fn from_row(
+    pub fn from_row(
         tx: &Tx<'_>,
         record: &'r RecordPath,
         row: Option<RecordRow>,
@@ -451,19 +456,14 @@ impl<'r> RecordEditor<'r> {
     }
 
     /// The index of a field in the row, or else where it belongs.
-    pub(crate) fn search(&self, name: &FieldName) -> Result<usize, usize> {
+    pub fn search(&self, name: &FieldName) -> Result<usize, usize> {
         self.row
             .fields
             .binary_search_by(|field| field.name.cmp(name))
     }
 
     /// Whether the field has this value already.
-    pub(crate) fn has_value(
-        &self,
-        tx: &Tx<'_>,
-        name: &FieldName,
-        value: &Value,
-    ) -> StoreResult<bool> {
+    pub fn has_value(&self, tx: &Tx<'_>, name: &FieldName, value: &Value) -> StoreResult<bool> {
         match self.search(name) {
             Ok(index) => self.has_value_at(tx, index, value),
             Err(_) => Ok(false),
@@ -471,12 +471,7 @@ impl<'r> RecordEditor<'r> {
     }
 
     /// Whether the field at this index has this value.
-    pub(crate) fn has_value_at(
-        &self,
-        tx: &Tx<'_>,
-        index: usize,
-        value: &Value,
-    ) -> StoreResult<bool> {
+    pub fn has_value_at(&self, tx: &Tx<'_>, index: usize, value: &Value) -> StoreResult<bool> {
         let field = &self.row.fields[index];
         match &field.value {
             StoredValue::Inline(current) => Ok(current == value),
@@ -487,7 +482,7 @@ impl<'r> RecordEditor<'r> {
     }
 
     /// The field's value, if it has one.
-    pub(crate) fn value(&self, tx: &Tx<'_>, name: &FieldName) -> StoreResult<Option<Value>> {
+    pub fn value(&self, tx: &Tx<'_>, name: &FieldName) -> StoreResult<Option<Value>> {
         let Ok(index) = self.search(name) else {
             return Ok(None);
         };
@@ -496,7 +491,7 @@ impl<'r> RecordEditor<'r> {
     }
 
     /// Writes a new version of a field, unless it has this value from this source already.
-    pub(crate) fn write(
+    pub fn write(
         &mut self,
         tx: &mut Tx<'_>,
         name: &FieldName,
@@ -557,7 +552,7 @@ impl<'r> RecordEditor<'r> {
     }
 
     /// Writes a new version of a field, and moves the current one to its history.
-    pub(crate) fn put_version(
+    pub fn put_version(
         &mut self,
         tx: &mut Tx<'_>,
         name: &FieldName,
@@ -605,7 +600,7 @@ impl<'r> RecordEditor<'r> {
     /// Takes a field out of the record, and moves its current version to its history. Unlike after
     /// a removal, that history can still be read and restored. `None` if the record has no such
     /// field.
-    pub(crate) fn retire(
+    pub fn retire(
         &mut self,
         tx: &mut Tx<'_>,
         name: &FieldName,
@@ -632,7 +627,7 @@ impl<'r> RecordEditor<'r> {
     }
 
     /// Writes the row if it changed. Returns how many records and fields were added.
-    pub(crate) fn finish(mut self, tx: &mut Tx<'_>) -> StoreResult<Counts> {
+    pub fn finish(mut self, tx: &mut Tx<'_>) -> StoreResult<Counts> {
         if let Some(digests) = self.import_digests.take() {
             digests.save(tx);
         }

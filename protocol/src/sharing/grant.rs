@@ -413,7 +413,7 @@ impl Grant {
     }
 
     /// Whether we are the grant's lender and it is active.
-    pub(crate) fn is_lending(&self, now: Timestamp) -> bool {
+    pub fn is_lending(&self, now: Timestamp) -> bool {
         self.direction == Direction::Given && self.is_active(now)
     }
 
@@ -508,7 +508,7 @@ impl Grant {
     }
 
     /// The selectors that have not been revoked.
-    pub(crate) fn live_selectors(&self) -> impl Iterator<Item = &Selector> {
+    pub fn live_selectors(&self) -> impl Iterator<Item = &Selector> {
         self.selectors
             .iter()
             .filter(|lent| lent.revoked_at.is_none())

@@ -9,7 +9,7 @@
 //! peers are named by petname, and ids by any unambiguous beginning. The engine resolves those,
 //! since it alone knows what exists. An answer holds values only where a person asked for them.
 
-use std::{fmt::Debug, sync::Arc, time::Duration};
+use std::{fmt::Debug, time::Duration};
 
 use crate::{
     model::{
@@ -26,7 +26,7 @@ use crate::{
         value::{Type, Value},
     },
     step::{
-        table::Key,
+        edit::Edit,
         task::{AnyTask, Rider, Task},
     },
     wire::{card::CardAddress, post::SignedOffer},
@@ -64,7 +64,7 @@ impl Page {
 
     /// Takes one page from `items`, which already start after the previous page. If more items
     /// follow, the listing has the `cursor` of its last one.
-    pub(crate) fn collect<T>(
+    pub fn collect<T>(
         &self,
         items: impl Iterator<Item = T>,
         cursor: impl Fn(&T) -> String,
@@ -163,37 +163,6 @@ impl RecordIdentity {
     pub const EXACT_PREFIX: &str = "cells:";
 }
 
-/// The blinded names of the record that an item proposes. A plan has found that its identities lead
-/// nowhere else.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct PlannedRecord {
-    pub(crate) kind: [u8; 8],
-    pub(crate) tag: [u8; 16],
-}
-
-/// A page of an import. Repeating it changes nothing.
-#[derive(Debug, Default)]
-pub struct ImportPage {
-    /// The records of this page.
-    pub items: Vec<ImportItem>,
-    /// What the plan has found for the first items, one for each. The others are matched.
-    pub planned: Vec<PlannedRecord>,
-    /// Where its values come from, as the history of a field shows it.
-    pub source: String,
-    /// Says what would happen, and writes nothing.
-    pub dry_run: bool,
-    /// Whether lent and typed values may change. If not, those changes are held back.
-    pub consent: Consent,
-    /// How the file came.
-    pub origin: ImportOrigin,
-    /// Each item has all fields of its record, so that imported fields which it lacks are removed.
-    pub has_whole_records: bool,
-    /// The file's single record is the person's own. Only such a record goes to `contact/me`.
-    pub is_me: bool,
-    /// The state that the previous page returned.
-    pub progress: ImportProgress,
-}
-
 /// How a file came, which decides what it may change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum ImportOrigin {
@@ -265,6 +234,13 @@ impl<T: Task> Command for T {
 
     fn into_any(self) -> AnyCommand {
         AnyCommand::Task(Box::new(self))
+    }
+}
+
+impl AnyCommand {
+    /// The form in which an edit travels to the engine.
+    pub fn edit(edit: impl Edit) -> Self {
+        Self::Edit(Box::new(edit))
     }
 }
 
@@ -351,6 +327,9 @@ macro_rules! commands {
             /// A command that needs only the store.
             #[non_exhaustive]
             Task(Box<dyn AnyTask>),
+            /// A command of another crate that writes our records.
+            #[non_exhaustive]
+            Edit(Box<dyn Edit>),
             /// A command for this assistant's engine.
             #[non_exhaustive]
             AsAgent(AgentId, Box<AnyCommand>),
@@ -418,22 +397,6 @@ commands! {
         /// Other fields to write in that step, such as a label.
         beside: Vec<SetItem>,
     } -> Vec<WrittenField>;
-    /// Imports one page of records.
-    Import {
-        /// The records, and how to import them.
-        page: ImportPage,
-    } -> ImportedView;
-    /// Undoes one page of an import, newest first. Later manual changes stay.
-    UndoImport {
-        /// The import's id, or its beginning.
-        import: String,
-        /// Whether lent fields may change.
-        consent: Consent,
-        /// The page that was undone last.
-        after: Option<Key>,
-        /// What other imports have brought since, which stays.
-        later: Arc<LaterImports>,
-    } -> UndoneView;
     /// Reads our own fields, or those that a peer lends.
     Get {
         /// The records and fields to read.
@@ -884,21 +847,6 @@ impl Invite {
             account: None,
             customer: None,
             ask: None,
-        }
-    }
-}
-
-impl Import {
-    /// An import of one page, with consent to change fields that are lent.
-    #[must_use]
-    pub fn new(items: Vec<ImportItem>, source: &str) -> Self {
-        Self {
-            page: ImportPage {
-                items,
-                source: source.to_owned(),
-                consent: Consent::Given,
-                ..ImportPage::default()
-            },
         }
     }
 }

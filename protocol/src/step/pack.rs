@@ -39,7 +39,7 @@ const WITHIN_BUCKET: u128 = u128::MAX >> 8;
 pub(super) type Plaintext = Rc<Zeroizing<Vec<u8>>>;
 
 /// A row that is stored in packs. Its serde form only estimates its size.
-pub(crate) trait Packed: Serialize + Sized {
+pub trait Packed: Serialize + Sized {
     /// The table of the row's key, in which nothing is stored.
     const TABLE: Table;
     /// The table of its packs.

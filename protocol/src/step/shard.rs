@@ -33,7 +33,7 @@ struct Separated(bool);
 impl Coded for Separated {}
 
 /// This home's shard, if it has run as one.
-pub(crate) fn load_number(tx: &Tx<'_>) -> StoreResult<Option<u8>> {
+pub fn load_number(tx: &Tx<'_>) -> StoreResult<Option<u8>> {
     let membership: Option<ShardMembership> = tx.get(&Key::meta("shard"))?;
     Ok(membership.map(|membership| membership.shard))
 }

@@ -607,7 +607,7 @@ impl<'a> Tx<'a> {
 
     /// A keyed hash of a field's name, which replaces the name in store keys.
     #[must_use]
-    pub(crate) fn field_tag(&self, field: &FieldName) -> [u8; 8] {
+    pub fn field_tag(&self, field: &FieldName) -> [u8; 8] {
         truncate_tag(self.tag(b"field", field.as_str()))
     }
 
@@ -661,13 +661,13 @@ impl<'a> Tx<'a> {
 
     /// The id under which this home writes to its company's mirror. It is derived from the vault's
     /// index key.
-    pub(crate) fn writer_tag(&self) -> [u8; 16] {
+    pub fn writer_tag(&self) -> [u8; 16] {
         self.tag(b"mirror", "")
     }
 
     /// A keyed digest of a value, for comparing only.
     #[must_use]
-    pub(crate) fn value_tag(&self, value: &Value) -> [u8; 8] {
+    pub fn value_tag(&self, value: &Value) -> [u8; 8] {
         let plain = Zeroizing::new(value.encode());
         truncate_tag(self.blind(&[b"value", &[0], &plain]))
     }
@@ -675,7 +675,7 @@ impl<'a> Tx<'a> {
     /// A keyed hash, for store keys, of a `text` by which an import recognises a record of this
     /// kind. `within` separates equal identifiers in rows about different people.
     #[must_use]
-    pub(crate) fn identity_tag(&self, kind: &Kind, within: &[u8], text: &str) -> [u8; 16] {
+    pub fn identity_tag(&self, kind: &Kind, within: &[u8], text: &str) -> [u8; 16] {
         let kind = kind.as_str().as_bytes();
         self.blind(&[b"identity", &[0], kind, &[0], within, &[0], text.as_bytes()])
     }

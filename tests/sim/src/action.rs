@@ -24,6 +24,7 @@ mod terms;
 
 use std::{collections::BTreeSet, time::Duration};
 
+use allod_imports_engine::page::ImportPage;
 use allod_protocol::{
     exchanges::devices::MarkDevice,
     model::{
@@ -35,13 +36,10 @@ use allod_protocol::{
     },
     operations::view,
     peer::petname::{EVERYBODY, NOBODY},
-    step::{
-        command,
-        command::{
-            AnyCommand, AnyOutput, AskDirection, AskState, Command, Consent, Direction, FieldView,
-            GrantedView, ImportItem, ImportPage, Lending, Mode, NodeKind, Outcome, PairingStage,
-            PeerState, RevokedView, WordsComparison,
-        },
+    step::command::{
+        self, AnyCommand, AnyOutput, AskDirection, AskState, Command, Consent, Direction,
+        FieldView, GrantedView, ImportItem, Lending, Mode, NodeKind, Outcome, PairingStage,
+        PeerState, RevokedView, WordsComparison,
     },
 };
 
@@ -497,7 +495,7 @@ impl Actors<'_> {
             Consent::Given
         };
         let source = "bank.csv".to_owned();
-        let command = command::Import {
+        let command = allod_imports_engine::commands::Import {
             page: ImportPage {
                 items,
                 source,

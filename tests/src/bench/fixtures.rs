@@ -11,7 +11,7 @@ use allod_protocol::{
     },
     peer::relationship::{NewRelationship, Relationship, Side},
     step::{
-        command::{self, ImportItem, Mode, NodeKind, PeerState},
+        command::{ImportItem, Mode, NodeKind, PeerState},
         store::Batch,
         tx::Tx,
     },
@@ -143,8 +143,8 @@ pub fn bills(statement: &str, count: usize) -> Vec<Invoice> {
 }
 
 /// An import, as a command.
-pub fn import(items: Vec<ImportItem>) -> command::Import {
-    command::Import::new(items, "import")
+pub fn import(items: Vec<ImportItem>) -> allod_imports_engine::commands::Import {
+    allod_imports_engine::commands::Import::new(items, "import")
 }
 
 /// A person with so many records of one field, and a company that is paired with her.

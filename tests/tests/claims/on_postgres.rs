@@ -4,7 +4,7 @@ use std::{collections::HashMap, fs, path::Path};
 
 use allod_crypto::Vault;
 use allod_harness::{Company, Engine, Outcome, Postgres, World, canary, eventually, until};
-use allod_protocol::{back_office::mirror::DatabaseUrl, step::table::Table};
+use allod_protocol::{model::database::DatabaseUrl, step::table::Table};
 use allod_sim::attacker::{Search, StolenData, decrypt_all};
 use allod_store::postgres::{Database, DatabaseTarget, Secret};
 use data_encoding::HEXLOWER;

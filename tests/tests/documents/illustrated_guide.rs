@@ -3,6 +3,8 @@
 
 use std::{collections::BTreeSet, fs, path::PathBuf};
 
+use allod_xtask::shell::files;
+
 use crate::{files_in, links, pages_in, read};
 
 const LANGUAGES: [&str; 2] = ["en", "fr"];
@@ -55,7 +57,7 @@ fn each_label_that_a_page_quotes_is_in_the_catalogue_of_its_language() {
     let spaced = |text: &str| Vec::from_iter(text.split_whitespace()).join(" ");
     let mut unknown = Vec::new();
     for lang in LANGUAGES {
-        let mut catalogues = files_in("node/core/messages/catalogues");
+        let mut catalogues = files(&allod_harness::root().join("node")).unwrap();
         catalogues.retain(|file| file.to_string_lossy().ends_with(&format!("{lang}.ftl")));
         let source = String::from_iter(catalogues.iter().map(|file| read(file)));
 

@@ -35,41 +35,20 @@ const FOLDERS: [&str; 12] = [
     "engine",
 ];
 
-pub const CRATES: [&str; 29] = [
-    "crypto",
-    "protocol",
-    "node",
-    "node/core/api",
-    "node/core/handlers",
-    "node/ui/cli",
-    "node/core/client",
-    "node/modules/shop/logic",
-    "node/system/connect",
-    "node/core/runtime",
-    "node/core/daemon",
-    "node/modules/imports/filing",
-    "node/modules/household/finance",
-    "node/modules/imports/formats",
-    "node/core/data-folder",
-    "node/modules/imports/logic",
-    "node/library",
-    "node/modules/household/mail",
-    "node/relay",
-    "node/core/messages",
-    "node/system/network",
-    "node/ui/page",
-    "node/modules/household/logic",
-    "node/system/platform",
-    "node/system/qr",
-    "node/core/search",
-    "node/core/store",
-    "node/system/text",
-    "node/core/upgrade",
+/// The modules, each with those that it uses.
+const MODULES: [(&str, &[&str]); 4] = [
+    ("imports", &[]),
+    ("household", &["imports"]),
+    ("shop", &[]),
+    ("market", &["household", "imports", "shop"]),
 ];
+
+/// The crates that list modules.
+const PROGRAMS: [&str; 3] = ["node", "node/library", "node/ui/phone"];
 
 /// Our crates and the libraries that read files, speak mail or write PDF.
 const FILES_AND_MAIL: [&str; 14] = [
-    "allod-filing",
+    "allod-export",
     "allod-formats",
     "allod-imports",
     "allod-mail",
@@ -84,6 +63,19 @@ const FILES_AND_MAIL: [&str; 14] = [
     "pdf-writer",
     "zip",
 ];
+
+/// The folder of each crate of the product, by its package's name.
+pub fn crates() -> BTreeMap<String, String> {
+    let manifest = std::fs::read_to_string(root().join("Cargo.toml")).unwrap();
+    let listed = manifest
+        .lines()
+        .filter_map(|line| line.strip_suffix("\" }")?.split_once(" = { path = \""));
+    listed
+        .chain([("allod-phone", "node/ui/phone")])
+        .filter(|(_, folder)| !folder.starts_with("tests/"))
+        .map(|(name, folder)| (name.to_owned(), folder.to_owned()))
+        .collect()
+}
 
 /// The imports between siblings in all folders of a crate. Those between a module and its own
 /// submodules are left out.
@@ -101,9 +93,16 @@ fn imports_of(name: &str) -> Imports {
 
 #[test]
 fn no_modules_import_each_other_in_a_circle() {
-    for name in CRATES {
+    let crates = crates();
+    assert!(crates.len() > 40, "{crates:?}");
+    for name in crates.values() {
         let imports = imports_of(name);
-        assert!(imports.len() > 1, "the modules of {name} were not found");
+        let is_one_file =
+            ["node/ui/interface", "node/ui/phone/environment"].contains(&name.as_str());
+        assert!(
+            imports.len() > 1 || is_one_file,
+            "the modules of {name} were not found"
+        );
 
         let shortest = imports
             .keys()
@@ -140,30 +139,86 @@ fn each_folder_of_the_protocol_imports_only_those_below_it() {
 }
 
 #[test]
-fn no_interface_depends_on_logic_and_a_person_and_a_company_not_on_each_other() {
-    let apart: [(&[&str], &[&str]); 3] = [
-        (
-            &["api", "messages", "client", "filing", "page", "cli"],
-            &[
-                "app", "imports", "person", "company", "daemon", "page", "cli",
-            ],
-        ),
-        (
-            &["app", "imports", "person"],
-            &["person", "company", "daemon", "page", "cli"],
-        ),
-        (
-            &["daemon", "company"],
-            &["person", "company", "page", "cli"],
-        ),
-    ];
-    for (crates, others) in apart {
-        for name in crates {
-            let reached = dependencies_of(name);
-            let wrong = Vec::from_iter(others.iter().filter(|other| reached.contains(**other)));
-            assert!(wrong.is_empty(), "{name} depends on {wrong:?}");
+fn the_core_imports_no_module_and_a_module_only_those_that_it_uses() {
+    for folder in crates()
+        .values()
+        .filter(|folder| !PROGRAMS.contains(&folder.as_str()))
+    {
+        let own = module_of(folder);
+        let used = MODULES.iter().find(|(name, _)| Some(*name) == own);
+        assert_eq!(
+            used.is_some(),
+            own.is_some(),
+            "{folder} is of an unknown module"
+        );
+
+        for other in dependencies_of(folder) {
+            let Some(module) = module_of(&other).filter(|module| Some(*module) != own) else {
+                continue;
+            };
+            assert!(
+                used.is_some_and(|(_, used)| used.contains(&module)),
+                "{folder} depends on {other}"
+            );
         }
     }
+}
+
+#[test]
+fn only_a_program_is_compiled_again_after_a_change_to_the_screens_of_bills() {
+    for folder in crates()
+        .values()
+        .filter(|folder| module_of(folder).is_some_and(|name| name != "household"))
+    {
+        let reached = dependencies_of(folder);
+        for screens in ["node/modules/household/ui", "node/modules/household/phone"] {
+            assert!(!reached.contains(screens), "{folder} depends on {screens}");
+        }
+    }
+}
+
+#[test]
+fn no_interface_depends_on_logic_and_no_logic_on_an_interface() {
+    let is_interface = |folder: &str| {
+        folder.starts_with("node/ui/") || folder.ends_with("/ui") || folder.ends_with("/phone")
+    };
+    let is_logic = |folder: &str| {
+        ["/handlers", "/daemon", "/logic", "/bills", "/engine"]
+            .iter()
+            .any(|end| folder.ends_with(end))
+    };
+    let is_shared = |folder: &str| {
+        ["/api", "/client", "/export", "/messages", "/wording"]
+            .iter()
+            .any(|end| folder.ends_with(end))
+    };
+
+    for folder in crates()
+        .values()
+        .filter(|folder| !PROGRAMS.contains(&folder.as_str()))
+    {
+        for other in dependencies_of(folder) {
+            let is_wrong = if is_interface(folder) {
+                is_logic(&other)
+            } else {
+                is_interface(&other) || (is_shared(folder) && is_logic(&other))
+            };
+            assert!(!is_wrong, "{folder} depends on {other}");
+        }
+    }
+}
+
+#[test]
+fn a_phone_compiles_only_the_bills_of_all_modules() {
+    let mut reached = dependencies_of("node/ui/phone");
+    reached.retain(|folder| module_of(folder).is_some());
+    assert_eq!(
+        Vec::from_iter(reached),
+        [
+            "node/modules/household/bills",
+            "node/modules/household/phone"
+        ]
+    );
 }
 
 #[test]
@@ -182,9 +237,14 @@ fn the_core_needs_no_file_reader_mail_or_pdf_library() {
 }
 
 #[test]
-fn a_node_inside_another_program_needs_no_page_commands_or_household_features() {
-    let extras = ["allod-cli", "allod-page", "allod-household"];
-    assert_eq!(compiled_for("allod-node", &extras), extras);
+fn a_node_inside_another_program_has_no_interface_and_no_module_but_the_shop() {
+    let crates = crates();
+    let is_extra = |folder: &str| {
+        folder.contains("/ui") || module_of(folder).is_some_and(|module| module != "shop")
+    };
+    let extras = crates.iter().filter(|(_, folder)| is_extra(folder));
+    let extras = Vec::from_iter(extras.map(|(name, _)| name.as_str()));
+    assert!(compiled_for("allod-node", &extras).len() > 15);
 
     let wrong = compiled_for("allod", &extras);
     assert!(wrong.is_empty(), "the library depends on {wrong:?}");
@@ -236,31 +296,24 @@ fn compiled_for<'n>(package: &str, names: &[&'n str]) -> Vec<&'n str> {
         .collect()
 }
 
-/// Our crates that the manifest of this one reaches, also through others, on any target and in its
-/// tests.
-fn dependencies_of(name: &str) -> BTreeSet<String> {
+/// The module to which the crate in this folder belongs.
+fn module_of(folder: &str) -> Option<&str> {
+    folder.strip_prefix("node/modules/")?.split('/').next()
+}
+
+/// The folders of our crates that the manifest in this one reaches, also through others, on any
+/// target and in its tests.
+fn dependencies_of(folder: &str) -> BTreeSet<String> {
+    let crates = crates();
     let mut reached = BTreeSet::new();
-    let mut unread = vec![name.to_owned()];
-    while let Some(name) = unread.pop() {
-        let folder = CRATES
-            .iter()
-            .find(|folder| Path::new(folder).ends_with(&name))
-            .expect("each crate is listed");
+    let mut unread = vec![folder.to_owned()];
+    while let Some(folder) = unread.pop() {
         let manifest = std::fs::read_to_string(root().join(folder).join("Cargo.toml")).unwrap();
         let used = manifest
             .lines()
-            .filter_map(|line| line.strip_prefix("allod-")?.split(['.', ' ']).next())
-            // The crates in `tests/features` have no code, and reach none of ours.
-            .filter(|used| !used.ends_with("-features"));
-        unread.extend(
-            used.map(str::to_owned)
-                .filter(|used| reached.insert(used.clone())),
-        );
+            .filter_map(|line| crates.get(line.split(['.', ' ']).next()?));
+        unread.extend(used.filter(|used| reached.insert((*used).clone())).cloned());
     }
-    assert!(
-        reached.contains("protocol"),
-        "the dependencies of {name} were not found"
-    );
     reached
 }
 

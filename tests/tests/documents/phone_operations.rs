@@ -19,7 +19,11 @@ fn no_screen_of_a_phone_names_an_operation_for_computers() {
         .collect();
     assert!(operations.contains(&"ReportBreach"), "{operations:?}");
 
-    for name in ["node/ui/page", "node/ui/phone"] {
+    for name in [
+        "node/ui/page",
+        "node/ui/phone",
+        "node/modules/household/phone",
+    ] {
         let code = code_of(&root().join(name).join("src/lib.rs"), &OF_COMPUTERS);
         let named: Vec<&str> = words(&code)
             .filter(|word| operations.contains(word))

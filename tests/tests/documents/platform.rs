@@ -4,7 +4,7 @@ use std::path::Path;
 
 use allod_harness::root;
 
-use super::layers::{CRATES, code_and_modules};
+use super::layers::{code_and_modules, crates};
 
 /// What code says when it relies on one operating system.
 const SIGNS: [&str; 23] = [
@@ -35,7 +35,7 @@ const SIGNS: [&str; 23] = [
 
 #[test]
 fn only_the_platform_crate_names_an_operating_system() {
-    for name in CRATES {
+    for name in crates().values() {
         let mut found = Vec::new();
         search(&root().join(name).join("src/lib.rs"), &mut found);
         assert_eq!(

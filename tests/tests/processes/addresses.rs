@@ -3,7 +3,7 @@
 use allod_harness::{Engine, Node, World, control::request, eventually, http::Http, pair, until};
 use serde_json::json;
 
-use crate::letters::has;
+use crate::household::letters::has;
 
 const STREET: &str = "contact/me/street";
 

@@ -3,7 +3,7 @@
 use allod_harness::{Engine, Node, World, pair, until};
 use serde_json::json;
 
-use super::rights_answers::Tab;
+use super::shop::rights_answers::Tab;
 
 const STATUS: &str = "only_for/*/hiv_status";
 

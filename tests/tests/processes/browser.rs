@@ -126,10 +126,14 @@ fn the_screens_of_money_and_energy() {
     for habits in &RUNS[..2] {
         let world = World::new(Engine::Sled);
         let mut browser = Browser::start(world.directory(), BrowserSetup::from_bits(*habits));
-        let ana = super::insights::household(&world);
+        let ana = super::household::insights::household(&world);
         browser.audits = browser.habits.scripts;
         if browser.habits.french {
-            super::insights::enter(&ana).submit("/settings", "/settings/language", "lang=fr");
+            super::household::insights::enter(&ana).submit(
+                "/settings",
+                "/settings/language",
+                "lang=fr",
+            );
         }
 
         browser.go(ana.run("open --print")["url"].as_str().unwrap());

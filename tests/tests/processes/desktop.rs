@@ -509,25 +509,29 @@ fn the_weekly_notification_names_no_company_no_amount_and_nothing_that_is_done_o
     desktop
         .node
         .environment
-        .extend(super::insights::clock_at("2031-02-03"));
+        .extend(super::household::insights::clock_at("2031-02-03"));
     desktop.node.start();
 
     // Once Today has answered, the first look for news has found an empty home.
     super::today::Today::of(&desktop.node);
     let paid = "2029-03-01;PRLV CLINIQUE DU PARC;-390,00;EUR\n2030-03-01;PRLV CLINIQUE DU PARC;-390,00;EUR\n";
-    super::insights::bring_statement(&world, &desktop.node, paid);
-    for (name, day) in [("BELVOIR", "02-20"), ("PERRIN", "02-24")] {
-        let earlier = paid.replace("CLINIQUE DU PARC", name).replace("03-01", day);
-        super::insights::bring_statement(&world, &desktop.node, &earlier);
+    super::household::insights::bring_statement(&world, &desktop.node, paid);
+    // With the same amount on a near day, the import would ask whether they are the same payments.
+    for (name, day, amount) in [("BELVOIR", "02-20", "410"), ("PERRIN", "02-24", "430")] {
+        let earlier = paid
+            .replace("CLINIQUE DU PARC", name)
+            .replace("03-01", day)
+            .replace("390", amount);
+        super::household::insights::bring_statement(&world, &desktop.node, &earlier);
     }
 
     let today = super::today::Today::of(&desktop.node);
     today.put_off(&desktop.node, "Belvoir Renews");
-    super::insights::enter(&desktop.node).submit("/", &today.path("Perrin Renews"), "");
+    super::household::insights::enter(&desktop.node).submit("/", &today.path("Perrin Renews"), "");
     desktop.node.stop();
     desktop
         .environment
-        .extend(super::insights::clock_at("2031-02-03"));
+        .extend(super::household::insights::clock_at("2031-02-03"));
     restart(&desktop);
     assert_eq!(
         session.click(),
@@ -543,7 +547,7 @@ fn the_weekly_notification_names_no_company_no_amount_and_nothing_that_is_done_o
 
 #[test]
 fn all_bills_share_one_notification_which_a_restart_does_not_repeat() {
-    use super::bills::{ACCOUNT, day, invoice};
+    use super::household::bills::{ACCOUNT, day, invoice};
 
     let world = World::new(Engine::Sled);
     let mut desktop = Desktop::new(&world, "ana");
@@ -551,7 +555,7 @@ fn all_bills_share_one_notification_which_a_restart_does_not_repeat() {
     desktop.node.init(&["--no-passphrase"]);
     desktop.node.start();
     super::today::Today::of(&desktop.node);
-    super::insights::bring_recent_statement(&world, &desktop.node, -60);
+    super::household::insights::bring_recent_statement(&world, &desktop.node, -60);
     for (seller, due) in [("Belvoir", -9), ("Perrin", 2), ("Vidal", 3)] {
         let file = world.directory().join("bill.xml");
         let bill = invoice(seller, seller, "30.00", [day(-20), day(due)], ACCOUNT);

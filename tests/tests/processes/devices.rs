@@ -3,7 +3,7 @@
 use allod_harness::{Engine, Node, World, pair, until};
 use serde_json::Value;
 
-use crate::insights::{enter, read};
+use crate::household::insights::{enter, read};
 
 const CITY: &str = "contact/me/city";
 

@@ -2,7 +2,7 @@
 
 use allod_harness::{Engine, World, pair, until};
 
-use crate::insights::{enter, read};
+use crate::household::insights::{enter, read};
 
 const MINE: &str = "/data/contact/me";
 

@@ -6,7 +6,7 @@ use std::fs;
 use allod_harness::{Engine, Node, World, pair, until};
 use serde_json::{Value, json};
 
-use super::insights::{bring_statement, enter, read};
+use super::household::insights::{bring_statement, enter, read};
 
 /// Ana has a monthly contract, and the shop has given her two payments, one of them far in the
 /// future.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use allod_harness::{Engine, Node, World, control::request, pair, until};
 use serde_json::Value;
 
-use super::rights_answers::{Tab, asks, awaits};
+use super::shop::rights_answers::{Tab, asks, awaits};
 
 const WHOLE: usize = "g-".len() + 26;
 const SHOWN: usize = "g-".len() + 8;

@@ -11,7 +11,7 @@ use allod_protocol::{model::relay::MailboxSecret, wire::post::Post};
 use data_encoding::HEXLOWER;
 use serde_json::Value;
 
-use crate::counter_codes::relay_of;
+use crate::shop::counter_codes::relay_of;
 
 const CITY: &str = "contact/me/city";
 

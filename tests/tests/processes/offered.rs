@@ -2,7 +2,7 @@
 
 use allod_harness::{Engine, World, eventually, pair};
 
-use crate::insights::{enter, household};
+use crate::household::insights::{enter, household};
 
 const CONNECT_STEP: &str = "With its code or link";
 

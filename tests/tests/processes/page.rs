@@ -197,7 +197,8 @@ fn nothing_is_seen_without_a_session_or_under_another_name() {
 fn a_downloaded_backup_states_its_length() {
     let world = World::new(Engine::Sled);
     let alice = world.person("alice");
-    let backup = crate::insights::enter(&alice).submit("/settings", "/settings/copy", "");
+    let backup =
+        crate::household::insights::enter(&alice).submit("/settings", "/settings/copy", "");
     assert!(backup.head.contains("content-length: "), "{}", backup.head);
     assert!(
         backup.head.contains(".backup") && !backup.body.is_empty(),

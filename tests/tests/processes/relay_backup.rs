@@ -4,7 +4,7 @@ use std::{fs, thread, time::Duration};
 
 use allod_harness::{BackgroundCommand, Engine, Node, Outcome, World, free_port, pair, until};
 
-use crate::insights::{enter, read};
+use crate::household::insights::{enter, read};
 
 const CITY: &str = "contact/me/city";
 

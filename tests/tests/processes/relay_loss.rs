@@ -8,9 +8,9 @@ use serde_json::{Value, json};
 
 use crate::{
     backup::restored,
-    counter_codes::relay_of,
-    insights::{enter, read},
+    household::insights::{enter, read},
     revocation_delivery::lent,
+    shop::counter_codes::relay_of,
 };
 
 #[test]

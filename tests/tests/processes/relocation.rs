@@ -21,7 +21,7 @@ use data_encoding::HEXLOWER;
 use serde_json::{Value, json};
 
 use crate::{
-    insights::{enter, read},
+    household::insights::{enter, read},
     relay_backup::give_megabytes,
 };
 

@@ -6,7 +6,7 @@ use std::fs;
 use allod_harness::{Engine, Node, World, eventually, pair, until};
 use jiff::{Span, civil::Date};
 
-use crate::{
+use crate::household::{
     bills::{ACCOUNT, day, invoice},
     insights::{bring_recent_statement, bring_statement, clock_at, enter, household},
 };

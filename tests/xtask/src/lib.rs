@@ -12,7 +12,7 @@ mod mutants;
 pub mod package;
 mod patch;
 mod pictures;
-mod shell;
+pub mod shell;
 pub mod site;
 mod systems;
 mod tiers;

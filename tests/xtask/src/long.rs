@@ -169,8 +169,7 @@ fn older() -> Done {
 }
 
 fn properties() -> Done {
-    let line =
-        "test --release --workspace --lib --test import --test import_messages --test claims";
+    let line = "test --release --workspace --lib --test import --test messages --test claims";
     // Optimising each test program as a whole would take longer than its cases.
     let settings = [
         ("CARGO_PROFILE_RELEASE_LTO", "off"),

@@ -10,34 +10,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
-/// The directories that mutants change.
-const SOURCES: [&str; 25] = [
-    "crypto/src",
-    "protocol/src",
-    "node/core/api/src",
-    "node/core/handlers/src",
-    "node/ui/cli/src",
-    "node/core/client/src",
-    "node/modules/shop/logic/src",
-    "node/core/runtime/src",
-    "node/core/daemon/src",
-    "node/modules/imports/filing/src",
-    "node/modules/household/finance/src",
-    "node/modules/imports/formats/src",
-    "node/core/data-folder/src",
-    "node/modules/imports/logic/src",
-    "node/library/src",
-    "node/relay/src",
-    "node/core/messages/src",
-    "node/system/network/src",
-    "node/ui/page/src",
-    "node/modules/household/logic/src",
-    "node/system/platform/src",
-    "node/core/search/src",
-    "node/src",
-    "node/core/store/src",
-    "node/system/text/src",
-];
+/// The directories below which mutants change the files of each `src`.
+const SOURCES: [&str; 3] = ["crypto", "protocol", "node"];
 
 pub struct Mutant {
     pub name: String,
@@ -201,7 +175,11 @@ impl Sources {
                 let path = entry.path();
                 if path.is_dir() {
                     directories.push(path);
-                } else if path.extension().is_some_and(|extension| extension == "rs") {
+                } else if path.extension().is_some_and(|extension| extension == "rs")
+                    && directory
+                        .strip_prefix(root)
+                        .is_ok_and(|path| path.iter().any(|name| name == "src"))
+                {
                     let text = fs::read_to_string(&path)
                         .map_err(|error| format!("{}: {error}", path.display()))?;
                     texts.insert(path.strip_prefix(root).unwrap_or(&path).to_owned(), text);

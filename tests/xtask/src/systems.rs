@@ -17,20 +17,22 @@ const ARM: &str = "aarch64-unknown-linux-gnu";
 const MACOS: &str = "aarch64-apple-darwin";
 pub const WASM: &str = "wasm32-unknown-unknown";
 /// The crates that a phone runs, which need no operating system.
-const PORTABLE: [&str; 17] = [
+const PORTABLE: [&str; 19] = [
     "crypto",
     "protocol",
     "connect",
     "text",
-    "formats",
+    "export",
     "api",
-    "core",
-    "finance",
+    "runtime",
     "search",
     "messages",
     "client",
-    "app",
+    "handlers",
     "page",
+    "interface",
+    "bills",
+    "household-phone",
     "phone",
     "phone-environment",
     "phone-reader",

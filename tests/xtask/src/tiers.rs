@@ -9,18 +9,16 @@
 
 use std::{
     fs,
+    path::PathBuf,
     process::{Command, Stdio},
     time::Instant,
 };
 
 use crate::{
-    shell::{self, Done, cargo, command},
+    shell::{self, Done, cargo, command, root},
     systems,
     web::{self, Build},
 };
-
-/// What `cargo test` runs.
-const DEFAULT_MEMBERS: &str = "package(/^allod$|^allod-(crypto|protocol|node|api|app|cli|client|company|connect|core|daemon|finance|formats|imports|relay|page|person|search|text|upgrade)$/)";
 
 /// The tests of the default members that `cargo test` ignores, since they need more than cargo.
 const IGNORED: [&str; 3] = [TRACED_EXPORT, SAMPLES, SWAP];
@@ -87,7 +85,7 @@ pub static ON_REQUEST: &[Group] = &[
     Group {
         name: "woocommerce",
         about: "Orders in WooCommerce. It needs the folders WORDPRESS and WOOCOMMERCE.",
-        tests: &["test(/^checkout_site::woocommerce::/)"],
+        tests: &["test(/^shop::checkout_site::woocommerce::/)"],
         run: run_tests,
     },
     Group {
@@ -159,7 +157,8 @@ pub static FULL: &[Group] = &[
         about: "Bad disks, clocks and networks, and hostile peers and files.",
         tests: &[
             "binary(faults)",
-            "test(/^(bill_parsing|detachment|faults|full_disk|reader_process|resource_limits)::/)",
+            "test(/^(detachment|faults|full_disk|resource_limits)::/)",
+            "test(/^(household::bill_parsing|imports::reader_process)::/)",
             "test(/^older_home::interruptions::/)",
         ],
         run: run_tests,
@@ -168,7 +167,7 @@ pub static FULL: &[Group] = &[
         name: "network",
         about: "Addresses, routers, domains, relays and offers.",
         tests: &[
-            "test(/^(buying|domain|relay|relay_backup|network_paths|reachability)::/)",
+            "test(/^(market|domain|relay|relay_backup|network_paths|reachability)::/)",
             "test(/^(local_discovery|neighbours|revocation_delivery|routers|session_limits)::/)",
         ],
         run: run_tests,
@@ -177,8 +176,8 @@ pub static FULL: &[Group] = &[
         name: "mail",
         about: "Mail accounts, bills and letters.",
         tests: &[
-            "test(/^(bills|household|letters|mail_reading|mail_accounts)::/)",
-            "test(/^(mailed_letters|unsubscribing)::/)",
+            "test(/^household::(bills|year|letters|mail_reading|mail_accounts)::/)",
+            "test(/^household::(mailed_letters|unsubscribing)::/)",
         ],
         run: run_tests,
     },
@@ -186,8 +185,8 @@ pub static FULL: &[Group] = &[
         name: "postgres",
         about: "The mirror, and a store with standbys.",
         tests: &[
-            "test(/^(gateway::standby|large_shard|older_home::two_shards)::/)",
-            "test(/^(mirror|outside_secrets|standby|store_migration)::/)",
+            "test(/^(older_home::two_shards|outside_secrets)::/)",
+            "test(/^shop::(gateway::standby|large_shard|mirror|standby|store_migration)::/)",
         ],
         run: run_tests,
     },
@@ -195,15 +194,15 @@ pub static FULL: &[Group] = &[
         name: "company",
         about: "The counter, customers, employees and the gateway.",
         tests: &[
-            "test(/^(company_page|counter|counter_codes|customer_isolation|customer_linking|examples)::/)",
-            "test(/^(gateway|operations|rights_answers|staff)::/)",
+            "test(/^shop::(company_page|counter|counter_codes|customer_isolation|customer_linking)::/)",
+            "test(/^shop::(examples|gateway|operations|rights_answers|staff)::/)",
         ],
         run: run_tests,
     },
     Group {
         name: "website",
         about: "A web shop's files, its script in Chromium, and its plugin in WordPress.",
-        tests: &["test(/^checkout_site::/)"],
+        tests: &["test(/^shop::checkout_site::/)"],
         run: run_tests,
     },
     Group {
@@ -312,13 +311,40 @@ fn find_group(name: &str) -> Done<&'static Group> {
     Ok(found.ok_or_else(|| format!("There is no group \"{name}\".\ntry: cargo xtask --help"))?)
 }
 
+/// The filterset of what `cargo test` runs.
+fn default_packages() -> String {
+    let name = |folder: &PathBuf| {
+        let manifest =
+            fs::read_to_string(folder.join("Cargo.toml")).expect("a member has a manifest");
+        between(&manifest, "name = \"", "\"").to_owned()
+    };
+    let names = Vec::from_iter(default_members().iter().map(name));
+    format!("package(/^({})$/)", names.join("|"))
+}
+
+fn default_members() -> Vec<PathBuf> {
+    let manifest = fs::read_to_string(root().join("Cargo.toml")).unwrap();
+    let quoted = between(&manifest, "default-members = [", "]").split('"');
+    quoted
+        .skip(1)
+        .step_by(2)
+        .map(|folder| root().join(folder))
+        .collect()
+}
+
+fn between<'a>(text: &'a str, open: &str, close: &str) -> &'a str {
+    let (_, rest) = text.split_once(open).unwrap();
+    rest.split_once(close).unwrap().0
+}
+
 fn quick_filter() -> String {
-    format!("(({DEFAULT_MEMBERS}) - {})", any_of(&IGNORED))
+    format!("({} - {})", default_packages(), any_of(&IGNORED))
 }
 
 fn ci_filter() -> String {
     let units = format!(
-        "not (package(allod-tests) | {DEFAULT_MEMBERS} | {SAMPLES} | {})",
+        "not (package(allod-tests) | {} | {SAMPLES} | {})",
+        default_packages(),
         any_of(SLOW_UNITS)
     );
     format!("({} | {units})", any_of(CI))
@@ -381,24 +407,13 @@ fn simulate() -> Done {
 
 #[cfg(test)]
 mod tests {
-    use std::path::PathBuf;
-
     use super::*;
-    use crate::shell::root;
 
     #[test]
     fn the_first_tier_is_the_default_members_of_the_workspace() {
-        let members = default_members();
-        let names: Vec<_> = members
-            .iter()
-            .map(|folder| folder.file_name().unwrap().to_str().unwrap())
-            // Its package is called `allod`.
-            .filter(|name| *name != "library")
-            .collect();
-        assert_eq!(
-            DEFAULT_MEMBERS,
-            format!("package(/^allod$|^allod-({})$/)", names.join("|"))
-        );
+        let filter = default_packages();
+        assert!(filter.contains("|allod-household-ui|") && !filter.contains("allod-store"));
+        assert_eq!(filter.split('|').count(), default_members().len());
     }
 
     #[test]
@@ -448,16 +463,6 @@ mod tests {
         }
     }
 
-    fn default_members() -> Vec<PathBuf> {
-        let manifest = fs::read_to_string(root().join("Cargo.toml")).unwrap();
-        let quoted = between(&manifest, "default-members = [", "]").split('"');
-        quoted
-            .skip(1)
-            .step_by(2)
-            .map(|folder| root().join(folder))
-            .collect()
-    }
-
     /// The modules and functions that the `test(…)` terms of a filterset name.
     fn names_in(filter: &str) -> impl Iterator<Item = &str> {
         let terms = filter
@@ -476,10 +481,5 @@ mod tests {
         sources
             .map(|file| fs::read_to_string(file).unwrap())
             .collect()
-    }
-
-    fn between<'a>(text: &'a str, open: &str, close: &str) -> &'a str {
-        let (_, rest) = text.split_once(open).unwrap();
-        rest.split_once(close).unwrap().0
     }
 }

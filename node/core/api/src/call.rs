@@ -24,7 +24,7 @@ pub struct Call<A> {
 }
 
 /// What an operation answers with.
-pub(crate) trait ParseAnswer: Sized {
+pub trait ParseAnswer: Sized {
     fn parse(body: &[u8]) -> serde_json::Result<Self>;
 }
 
@@ -36,7 +36,8 @@ impl<A: DeserializeOwned> ParseAnswer for A {
 
 impl<A> Call<A> {
     /// `parts` are the values of [`Route::parts`], and `fields` is a JSON object with all others.
-    pub(crate) fn new(route: &Route, parts: &[&str], fields: Value) -> Self
+    #[doc(hidden)]
+    pub fn new(route: &Route, parts: &[&str], fields: Value) -> Self
     where
         A: ParseAnswer,
     {

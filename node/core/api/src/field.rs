@@ -88,7 +88,7 @@ written!(
 
 /// A field that is not sent while it has its default, so that an older node takes the request.
 #[diagnostic::on_unimplemented(note = "make this optional field an `Option`")]
-pub(crate) trait Optional {
+pub trait Optional {
     fn is_absent(&self) -> bool;
 }
 

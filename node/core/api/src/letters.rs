@@ -109,7 +109,7 @@ json_enums! {
 }
 
 impl Law {
-    /// Its name in JSON and in the files of `node/letters`.
+    /// Its name in JSON and in the files of `node/modules/household/wording/letters`.
     pub fn word(self) -> &'static str {
         match self {
             Self::Eu => "eu",

@@ -19,6 +19,9 @@
 //! assert_eq!(call.url.as_str(), "/v1/grants?peer=Toits%20d%E2%80%99Avril");
 //! ```
 
+// `operations!` names this crate in a text, which must also work here.
+extern crate self as allod_api;
+
 #[macro_use]
 mod field;
 #[macro_use]
@@ -54,6 +57,7 @@ mod devices;
 mod domain;
 mod error;
 mod events;
+pub mod export_layout;
 pub mod file_format;
 mod files;
 mod gateway;

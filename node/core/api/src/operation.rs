@@ -23,6 +23,7 @@ use crate::{
 ///   later version: see `docs/reference/compatibility.md`.
 /// - An operation that `allod-handlers` handles, and that no screen of a phone sends, has
 ///   `is_for_computers = true`.
+#[macro_export]
 macro_rules! operations {
     ($(
         $(#[$about:meta])*
@@ -35,13 +36,13 @@ macro_rules! operations {
         #[derive(serde::Serialize, serde::Deserialize, utoipa::ToSchema)]
         #[serde(deny_unknown_fields)]
         $(#[$about])*
-        #[doc = stability_note!($($setting)*)]
+        #[doc = $crate::stability_note!($($setting)*)]
         pub struct $name {
             $($(#[serde(skip)] pub $part: String,)+)?
             $($($(#[$about_required])* pub $required: $required_type,)+)?
             $($(
                 $(#[$about_optional])*
-                #[serde(default, skip_serializing_if = "crate::field::Optional::is_absent")]
+                #[serde(default, skip_serializing_if = "allod_api::Optional::is_absent")]
                 pub $optional: $optional_type,
             )+)?
         }
@@ -55,7 +56,7 @@ macro_rules! operations {
             #[must_use]
             pub fn new(
                 $($($part: impl AsRef<str>,)+)?
-                $($($required: impl $crate::field::IntoField<$required_type>,)+)?
+                $($($required: impl $crate::IntoField<$required_type>,)+)?
             ) -> Self {
                 Self {
                     $($($part: $part.as_ref().to_owned(),)+)?
@@ -68,7 +69,7 @@ macro_rules! operations {
                 #[must_use]
                 pub fn $optional(
                     mut self,
-                    value: impl $crate::field::IntoField<$optional_type>,
+                    value: impl $crate::IntoField<$optional_type>,
                 ) -> Self {
                     self.$optional = value.into_field();
                     self
@@ -76,19 +77,19 @@ macro_rules! operations {
             )+)?
         }
 
-        impl $crate::call::Request for $name {
+        impl $crate::Request for $name {
             type Answer = $answer;
 
-            fn to_call(&self) -> $crate::call::Call<$answer> {
-                let route = &<Self as $crate::operation::Operation>::ROUTE;
-                $crate::call::Call::new(route, &[$($(&self.$part),+)?], serde_json::json!(self))
+            fn to_call(&self) -> $crate::Call<$answer> {
+                let route = &<Self as $crate::Operation>::ROUTE;
+                $crate::Call::new(route, &[$($(&self.$part),+)?], serde_json::json!(self))
             }
         }
 
-        impl $crate::operation::Operation for $name {
-            const ROUTE: $crate::route::Route = $crate::route::Route {
+        impl $crate::Operation for $name {
+            const ROUTE: $crate::Route = $crate::Route {
                 $($setting: $value,)*
-                ..$crate::route::Route::new(
+                ..$crate::Route::new(
                     stringify!($method),
                     $path,
                     &[$($(stringify!($part)),+)?],
@@ -103,12 +104,14 @@ macro_rules! operations {
 }
 
 /// The last paragraph in the documentation of an operation that has these settings.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! stability_note {
     () => { "\n **Unstable.** Any later version may change or remove this operation." };
     (is_stable $($others:ident)*) => {
         "\n **Stable.** Later versions keep this operation's route and JSON, and only add to them."
     };
-    ($first:ident $($others:ident)*) => { stability_note!($($others)*) };
+    ($first:ident $($others:ident)*) => { $crate::stability_note!($($others)*) };
 }
 
 /// A request that a node serves.

@@ -25,7 +25,8 @@ pub struct Route {
 }
 
 impl Route {
-    pub(crate) const fn new(
+    #[doc(hidden)]
+    pub const fn new(
         method: &'static str,
         path: &'static str,
         parts: &'static [&'static str],

@@ -3,7 +3,7 @@
 #![allow(dead_code, reason = "each of the two crates uses a part")]
 
 use std::{
-    sync::{Arc, Mutex},
+    sync::{Arc, Mutex, OnceLock},
     time::Duration,
 };
 
@@ -23,9 +23,10 @@ use allod_protocol::{
     operations::view,
     step::{
         command::{
-            self, AnyCommand, Command, EventKind, ImportCounts, ImportedView, Listing, NodeKind,
-            PeerState, PeerView, StatusView, Ticket, VerifiedView, WatchEvent, WrittenField,
+            self, AnyCommand, AnyOutput, Command, EventKind, Listing, NodeKind, PeerState,
+            PeerView, StatusView, Ticket, VerifiedView, WatchEvent, WrittenField,
         },
+        edit::Edit,
         effect::{Effect, Message},
         event::Event,
         store::{StoreFault, View},
@@ -47,6 +48,8 @@ pub struct Script {
     pub gap: Mutex<Option<&'static str>>,
     /// The paired peers.
     pub peers: Mutex<Vec<PeerView>>,
+    /// Answers the edits of a module.
+    pub answer_edit: OnceLock<fn(&dyn Edit) -> AnyOutput>,
 }
 
 impl Script {
@@ -125,17 +128,9 @@ impl Puppet {
                 older_than: Vec::new(),
                 addresses: Vec::new(),
             })),
-            AnyCommand::Import { page, .. } => {
-                let records = page.items.len() as u64;
-                let counts = ImportCounts {
-                    records,
-                    new: records,
-                    ..ImportCounts::default()
-                };
-                Ok(command::Import::box_output(ImportedView {
-                    counts,
-                    ..ImportedView::default()
-                }))
+            AnyCommand::Edit { 0: edit, .. } => {
+                let answer = self.script.answer_edit.get().expect("the test says how");
+                Ok(answer(&*edit))
             }
             AnyCommand::Task { 0: task, .. }
                 if (&*task as &dyn std::any::Any).is::<view::Verify>() =>

@@ -8,13 +8,11 @@
 //!   through relays.
 //! - [`build_api`] offers the node to the handlers as their `System`. Those that need more of it
 //!   use [`HasNode`].
-//! - [`server`] serves the control socket, and [`routes`] has the handlers for backups.
+//! - [`server`] serves the control socket, and [`LOGIC`] has the handlers for backups.
 //! - [`assistants`] borrow through sockets of their own, which only the program `allod` opens.
 
 #[macro_use]
 extern crate allod_handlers;
-#[macro_use]
-extern crate allod_messages;
 #[cfg(test)]
 extern crate self as allod_daemon;
 
@@ -33,7 +31,6 @@ pub mod handle;
 pub mod hardening;
 mod has_node;
 pub mod home_watch;
-pub mod hooks;
 pub mod node;
 pub mod outside;
 pub mod outside_state;
@@ -43,7 +40,10 @@ pub mod shard_addresses;
 mod system;
 pub mod unsent_revocations;
 
-use allod_handlers::server::Routes;
+use std::sync::Arc;
+
+use allod_handlers::server::{Logic, Routes};
+use allod_runtime::computer::spawn;
 
 pub use self::{
     engine::MakeOpener,
@@ -52,12 +52,39 @@ pub use self::{
     system::build_api,
 };
 
-/// This crate's part of the control API.
-#[must_use]
-pub fn routes() -> Routes {
-    Routes::from([
-        backup::routes(),
-        outside::routes(),
-        daily_backups::routes::routes(),
-    ])
-}
+/// What every node on a computer has: backups, and being reached from outside.
+pub static LOGIC: Logic = Logic {
+    routes: || {
+        Routes::from([
+            backup::routes(),
+            outside::routes(),
+            daily_backups::routes::routes(),
+        ])
+    },
+    start: Some(|api| {
+        spawn(daily_backups::schedule::run_daily_backups(api.clone()));
+        spawn(unsent_revocations::follow_deliveries(api.clone()));
+        spawn(shard_addresses::announce_addresses(Arc::clone(api.node())));
+        spawn(outside::maintain_reachability(Arc::clone(api.node())));
+    }),
+    wake: Some(daily_backups::schedule::wake),
+    examine: Some(|api| {
+        Box::pin(async {
+            if api.is_company() {
+                return Vec::new();
+            }
+            Vec::from_iter(daily_backups::routes::check_backups(api).await)
+        })
+    }),
+    // A data folder may have an assistant's asks, whichever program runs it.
+    describe_ask: Some(|api, ask, detail| {
+        Box::pin(assistants::routes::describe_ask(api, ask, detail))
+    }),
+    before_unproved_answer: Some(|api, ask| {
+        Box::pin(assistants::routes::reject_agent_ask(api, ask))
+    }),
+    backup_until: Some(|api| Box::pin(daily_backups::schedule::holds_until(api))),
+    before_dialling: Some(|api, addresses| Box::pin(api.node().allow_dialling(addresses))),
+    are_addresses_local: Some(allod_network::is_unreachable_from_outside),
+    ..Logic::NONE
+};

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use allod_handlers::server::{Api, Hooks, Host};
+use allod_handlers::server::{Api, Host, Logic};
 use allod_protocol::{
     model::time::Now,
     peer::platform::Platform,
@@ -22,7 +22,7 @@ use crate::node::Node;
 pub fn build_api(
     node: Arc<Node>,
     environment: &'static dyn Environment,
-    hooks: Hooks,
+    modules: Vec<&'static Logic>,
     mut extensions: Extensions,
 ) -> Api {
     extensions.insert(Arc::clone(&node));
@@ -36,7 +36,7 @@ pub fn build_api(
         event_buffer: Arc::clone(&node.event_buffer),
         relays: node.relays.clone(),
         stopping: node.stopping(),
-        hooks,
+        modules,
         extensions,
         system: Arc::new(NodeSystem { node, environment }),
     })

@@ -17,7 +17,7 @@ use std::{
 
 use allod_crypto::Vault;
 use allod_platform::{file::display_path, home::WithPath};
-use allod_protocol::back_office::mirror::DatabaseUrl;
+use allod_protocol::model::database::DatabaseUrl;
 use allod_runtime::failure::{Failure, NodeRefusal, SecretFault};
 use allod_store::postgres::{Database, DatabaseError, DatabaseTarget, SECRET_MIN_BYTES, Secret};
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,5 @@
 //! Routes under `/v1/gifts`, which list, accept and refuse gifts by giver and kind.
 
-mod invoices;
-
 use std::collections::BTreeMap;
 
 use allod_api::{AcceptGift, GiftJson, Items, ListGifts, RefuseGift, ShowGift, deliveries_json};
@@ -11,7 +9,6 @@ use allod_protocol::{
     step::command,
 };
 
-use self::invoices::{list_invoices, sum_invoices};
 use crate::{
     index::with_index,
     server::{Api, Reply, Routes, input::parse_kind},
@@ -21,17 +18,7 @@ use crate::{
 const NEWEST_SHOWN: usize = 5;
 
 pub fn routes() -> Routes {
-    routes!(
-        "gifts",
-        [
-            list_gifts,
-            one_gift,
-            accept_gift,
-            refuse_gift,
-            list_invoices,
-            sum_invoices
-        ]
-    )
+    routes!("gifts", [list_gifts, one_gift, accept_gift, refuse_gift])
 }
 
 /// Handles `GET /v1/gifts`. It lists, for each giver and kind of record, the person's decision and

@@ -21,7 +21,7 @@ use allod_protocol::{
 };
 
 use crate::{
-    addresses, books,
+    addresses, index,
     log::entry_json,
     server::{
         Api, Reply, Routes, bad_parameter,
@@ -233,7 +233,7 @@ async fn preview(api: Api, request: PreviewGrant) -> Reply<Items<FieldJson>> {
             .await?;
     }
 
-    if let Some(preview) = api.host.hooks.preview {
+    for preview in api.hooks(|logic| logic.preview) {
         preview(&api, missing, &requested, &mut fields).await?;
     }
     Ok(Items::single_page(fields))
@@ -323,7 +323,7 @@ async fn remove_given_values(api: &Api, grant: &str) -> Reply<u64> {
 
     if total > 0 {
         // The removed values leave memory too.
-        books::wipe(api).await;
+        index::wipe(api).await;
     }
     Ok(total)
 }

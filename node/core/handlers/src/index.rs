@@ -21,6 +21,10 @@ type SharedIndex = tokio::sync::Mutex<Option<Index>>;
 #[derive(Default)]
 struct WasUsed(AtomicBool);
 
+/// Held while something is derived from a snapshot of the index, so that a wipe can wait for it.
+#[derive(Default)]
+pub struct SnapshotLock(pub tokio::sync::Mutex<()>);
+
 pub(crate) fn routes() -> Routes {
     routes!("records", [kinds, of_kind])
 }
@@ -75,6 +79,8 @@ pub fn peek<T>(api: &Api, read: impl FnOnce(&Index) -> T) -> Option<T> {
 /// Drops the index, so that the values that it holds in the clear leave memory. Its next use builds
 /// it again.
 pub async fn wipe(api: &Api) {
+    let lock = api.state::<SnapshotLock>();
+    let _guard = lock.0.lock().await;
     *api.state::<SharedIndex>().lock().await = None;
 }
 

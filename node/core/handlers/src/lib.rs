@@ -1,11 +1,11 @@
 //! The logic that a person's node and a company's share: records, peers and lending.
 //!
-//! [`routes`] returns the handlers of this crate as [`server::Routes`]. Each handler takes a
+//! [`LOGIC`] has the handlers of this crate. Each handler takes a
 //! [`server::Api`], through which it runs commands in the engine, and an operation of
 //! [`allod_api`]. A handler's name appears in a company's audit, so it must not change.
 //!
 //! [`server`] has what all handlers need. Each other module is one feature. A phone runs this crate
-//! too. Features of computers take part in its routes through [`server::Hooks`].
+//! too. Modules take part in its routes through their [`server::Logic`].
 
 #[macro_use]
 extern crate allod_messages;
@@ -16,11 +16,7 @@ pub mod server;
 pub mod addresses;
 mod ask_answers;
 pub mod asks;
-pub mod bills;
-pub mod books;
 mod breaches;
-#[cfg(not(target_arch = "wasm32"))]
-pub mod computed;
 pub mod devices;
 pub mod domain;
 pub mod events;
@@ -47,11 +43,16 @@ mod similar_values;
 pub mod terms;
 pub mod threads;
 mod today;
+pub mod warm_up;
 
-use self::server::Routes;
+use self::server::{Logic, Routes};
 
-/// This crate's part of the control API.
-#[must_use]
+/// The logic that every node has.
+pub static LOGIC: Logic = Logic {
+    routes,
+    ..Logic::NONE
+};
+
 pub fn routes() -> Routes {
     Routes::from([
         asks::routes::routes(),

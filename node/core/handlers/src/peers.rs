@@ -163,7 +163,7 @@ pub fn domain_json(standing: Standing) -> DomainJson {
 /// Converts a peer to JSON, and adds what the plain `From` conversion leaves empty: its domain, its
 /// last problem, its failed paths, whether it needs a relay, and the relays to offer for it.
 pub fn peer_json(api: &Api, mut peer: PeerView) -> PeerJson {
-    let only_here = api.host.hooks.are_addresses_local;
+    let only_here = api.hook(|logic| logic.are_addresses_local);
     let is_local = only_here.is_some_and(|only_here| only_here(&peer.addresses));
     let needs_relay = needs_relay(&peer, is_local);
 
@@ -429,7 +429,7 @@ pub async fn load_given_grants(api: &Api, peer: Option<PeerLookup>) -> Reply<Vec
 
 /// The name by which the engine knows the peer that the user named.
 pub(crate) async fn resolve_petname(api: &Api, name: String) -> Reply<String> {
-    match api.host.hooks.petname {
+    match api.hook(|logic| logic.petname) {
         Some(hook) => hook(api, &name).await,
         None => Ok(name),
     }

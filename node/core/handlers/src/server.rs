@@ -11,9 +11,9 @@ pub(crate) mod routes;
 pub mod body;
 mod constraints;
 pub(crate) mod errors;
-mod hooks;
 pub mod input;
 mod keyword;
+mod logic;
 mod logins;
 mod nulls;
 pub mod openapi;
@@ -56,8 +56,8 @@ use tokio::sync::watch::Receiver;
 pub use self::{
     constraints::{ID as ID_PATTERN, NAME as NAME_PATTERN},
     errors::{ApiError, internal_failure, parse_optional_timestamp, parse_timestamp},
-    hooks::Hooks,
     input::{Parameters, bad_parameter, parse_page},
+    logic::Logic,
     routes::{IntoAnswer, Reply, Routes, forward},
 };
 
@@ -82,7 +82,8 @@ pub struct Host {
     pub relays: ClientPool,
     /// Becomes true when the node stops.
     pub stopping: Receiver<bool>,
-    pub hooks: Hooks,
+    /// The parts of the core that this device runs, and then its modules.
+    pub modules: Vec<&'static Logic>,
     /// What only the crates above this one know, by its type.
     pub extensions: Extensions,
 }
@@ -104,6 +105,9 @@ pub struct Api {
 
 impl Api {
     pub fn new(host: Host) -> Self {
+        for logic in &host.modules {
+            allod_messages::install(logic.catalogues);
+        }
         Self {
             host: Arc::new(host),
             feature_states: Arc::default(),

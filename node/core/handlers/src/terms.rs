@@ -26,7 +26,7 @@ pub async fn lend_under_terms<C: Command>(
     selectors: &[Selector],
     make_command: impl Fn() -> C,
 ) -> Reply<Answer<C::Output>> {
-    let computed_answers = match api.host.hooks.before_lending {
+    let computed_answers = match api.hook(|logic| logic.before_lending) {
         Some(supply) => Some(supply(api, selectors).await?),
         None => None,
     };

@@ -45,7 +45,6 @@ address-none = You haven’t saved an address yet.
 address-is-proposed = proposed
 address-use-ask = Lend { $peer } this address instead, in your loan “{ $purpose }”: { $address }?
 address-other-for = Use another address { $purpose }, { $until }
-address-other-for-carrier = This customer lent another address for { $name }. Its label may differ from the one shown here.
 address-no-loan = { $peer } has no such loan that keeps your address up to date.
     .try = allod loans
 address-which-loan = { $peer } has your address under several loans.

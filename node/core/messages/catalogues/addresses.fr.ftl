@@ -45,7 +45,6 @@ address-none = Vous n’avez pas encore enregistré d’adresse.
 address-is-proposed = proposée
 address-use-ask = Prêter plutôt cette adresse à { $peer }, dans votre prêt « { $purpose } » : { $address } ?
 address-other-for = Donner une autre adresse { $purpose }, { $until }
-address-other-for-carrier = Une autre adresse a été prêtée pour { $name }. Son étiquette peut différer de celle affichée ici.
 address-no-loan = { $peer } n’a pas de tel prêt qui tienne votre adresse à jour.
     .try = allod loans
 address-which-loan = { $peer } a votre adresse dans plusieurs prêts.

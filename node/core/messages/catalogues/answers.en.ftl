@@ -1,8 +1,3 @@
-## Computed answers.
-
-help-data-short-answers = Show the rounded answers, such as "18 or over", that you can lend instead of your data
-help-data-short-answers-more = Allod computes them on this computer, as of the first of the month. Their paths can be read, asked for and lent like any other. They’re lent once and aren’t proven. Whoever gets one can’t see the data behind it.
-
 answers-are-computed = Everything under "answer" is computed by Allod. It can’t be edited, imported or removed.
     .try = allod data short-answers
 answers-by-name = Computed answers must be asked for and lent one at a time, without a *.
@@ -31,7 +26,6 @@ node-answer-lacks = { $path } needs { $missing ->
 import-skip-computed = would look like computed answers, which only Allod can create
 
 source-computed = computed, not proven
-answers-fixed = sent this month
 answers-leaving = An answer is computed from your own data and isn’t proven. The data itself isn’t sent. Once lent, a figure from your statements or readings stays the same for everyone until the end of the month.
 answers-held = The lender’s own Allod computed this answer from data they entered or imported, as of the first of the month they lent it. It isn’t proven.
 
@@ -67,6 +61,3 @@ answers-monthly-most = { $has-currency ->
         [yes] About { $before }{ $number }{ $after } a month, or more
        *[no] About { $number } a month or more, in an unknown currency
     }
-
-answers-place = Short answers
-answers-asking = Ask for a short answer instead

@@ -1,8 +1,3 @@
-## Les réponses calculées.
-
-help-data-short-answers = Montrer les réponses arrondies, comme « 18 ans ou plus », à prêter à la place de vos données
-help-data-short-answers-more = Allod les calcule sur cet ordinateur, au premier du mois. Leurs chemins se lisent, se demandent et se prêtent comme les autres. Elles se prêtent une fois, personne ne les a prouvées, et qui en reçoit une ne voit pas ce qui a servi au calcul.
-
 answers-are-computed = Ce qui se trouve sous « answer » est calculé par Allod. On ne peut ni l’écrire, ni l’importer, ni le retirer.
     .try = allod data short-answers
 answers-by-name = Les réponses calculées se demandent et se prêtent une par une, sans *.
@@ -31,7 +26,6 @@ node-answer-lacks = Pour { $path }, il faut { $missing ->
 import-skip-computed = passerait pour des réponses calculées, que seul Allod produit
 
 source-computed = calculé, sans preuve
-answers-fixed = envoyée ce mois-ci
 answers-leaving = Une réponse est calculée d’après vos propres données, sans preuve. Ces données ne partent pas. Une fois prêté, un chiffre tiré de vos relevés reste le même pour tout le monde jusqu’à la fin du mois.
 answers-held = L’Allod de la personne a calculé cette réponse d’après ce qu’elle a saisi ou importé, au premier du mois où elle l’a prêtée. Personne ne l’a prouvée.
 
@@ -67,6 +61,3 @@ answers-monthly-most = { $has-currency ->
         [yes] Environ { $before }{ $number }{ $after } par mois, ou plus
        *[no] Environ { $number } par mois ou plus, dans une monnaie inconnue
     }
-
-answers-place = Réponses courtes
-answers-asking = Demander plutôt une réponse courte

@@ -1,4 +1,3 @@
-
 # The form in which a company asks its customers for something.
 
 page-asking-what-how = Customers can refuse any of them.

@@ -1,4 +1,3 @@
-
 # Le formulaire par lequel une entreprise demande quelque chose à ses clients.
 
 page-asking-what-how = Les clients peuvent tout refuser.

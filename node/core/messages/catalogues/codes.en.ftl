@@ -46,21 +46,8 @@ code-silent = There was no response from the address in this code.
     .try = check that this computer is online; if it is, tell the company
 code-busy = The company can’t take new customers right now.
     .try = again later, or tell the company
-
-## Output.
-
-code-how = Print this code. Anyone can use it to connect with you, and you don’t need to confirm.
-    It works until you withdraw it: allod code remove { $id }
-code-reach-internet = It contains a public address. Allod hasn’t checked that this leads to you, so test the code from another network before you print it.
-code-reach-relay = It works from any network through your relay. While your Allod is stopped or locked, loans wait there for you. After two weeks without you, the code takes no new customers.
-code-reach-network = It only works on your own network. To use a code in a letter, create a new one after allod relay add URL, or after setting a public address (allod admin reach --help).
-code-reach-computer = It only works on this computer. Run allod doctor to see how to let others reach you, then create a new code.
-code-reach-nowhere = Allod no longer gives out the addresses in this code, so it may not work any more. Create a new one.
 code-no-phones = Phones can’t use this code. They need one that was created after you added a relay.
 code-dead-for-phones = Phones can no longer use this code, because you’ve removed every relay in it. Print a new one.
-code-replaced = Take down the old codes, and print the new ones: allod code show ID --png code.png
-code-replaced-publish = The new codes don’t work until you publish the file on { $site } again: allod admin domain > allod.json
-code-risk-down = No one can connect with this code right now, because the Allod it leads to is down. It will work again when that Allod is back or a standby takes over.
 
 ## The page.
 

@@ -46,21 +46,8 @@ code-silent = Personne n’a répondu à l’adresse de ce code.
     .try = vérifier que cet ordinateur est en ligne ; s’il l’est, prévenir l’entreprise
 code-busy = L’entreprise ne peut pas accueillir de nouveaux clients pour le moment.
     .try = réessayer plus tard, ou prévenir l’entreprise
-
-## Affichage.
-
-code-how = Imprimez ce code. Tout le monde peut s’en servir pour se relier à vous, sans que personne ait à confirmer ici.
-    Il est valable jusqu’à ce que vous le retiriez : allod code remove { $id }
-code-reach-internet = Il contient une adresse publique. Allod n’a pas vérifié qu’elle mène à vous : essayez-le depuis un autre réseau avant de l’imprimer.
-code-reach-relay = Il fonctionne depuis n’importe quel réseau, par votre relais. Quand votre Allod est arrêté ou verrouillé, les prêts vous y attendent. Après deux semaines d’absence, le code n’accueille plus de nouveaux clients.
-code-reach-network = Il ne fonctionne que sur votre propre réseau. Pour une lettre, refaites-en un après allod relay add URL, ou après avoir choisi une adresse publique (allod admin reach --help).
-code-reach-computer = Il ne fonctionne que sur cet ordinateur. allod doctor dit comment vous rendre joignable ; refaites-en un ensuite.
-code-reach-nowhere = Ses adresses ne sont plus celles que donne Allod : il ne fonctionne peut-être plus. Refaites-en un.
 code-no-phones = Les téléphones ne peuvent pas utiliser ce code. Il leur en faut un créé après l’ajout d’un relais.
 code-dead-for-phones = Les téléphones ne peuvent plus utiliser ce code : vous avez retiré tous ses relais. Imprimez-en un nouveau.
-code-replaced = Retirez les anciens codes, et imprimez les nouveaux : allod code show ID --png code.png
-code-replaced-publish = Les nouveaux codes ne fonctionneront qu’une fois le fichier de { $site } republié : allod admin domain > allod.json
-code-risk-down = Personne ne peut se relier par ce code en ce moment : l’Allod où il mène est arrêté. Il fonctionnera de nouveau dès que cet Allod reviendra ou qu’un Allod en réserve aura pris le relais.
 
 ## La page.
 

@@ -33,13 +33,6 @@ node-list-not-fetched = The list couldn’t be downloaded from { $from }: { $fau
     .try = download it in your browser, then allod company update --from FILE
 node-not-a-list = Allod can’t read { $from } as a list from datenanfragen.de or the CNIL.
     .try = allod company update
-
-## Output.
-
-companies-none = Allod hasn’t found any of your companies yet. Import a bank statement or your emails: allod import FILE
-companies-merge-counts = They’ll become one company called { $name }. Their payments, emails and letters will be combined, including future ones.
-companies-merge-requests = Your requests to { $name } will go through Allod to the connection “{ $peer }”, along with the details in them, such as a new address. Only say yes if you know it really is this company.
-companies-merge-letters = Your letters to { $name } will go to { $to }.
 companies-by-salary = { $count } { $count ->
     [one] salary payment
    *[other] salary payments

@@ -33,13 +33,6 @@ node-list-not-fetched = Impossible de télécharger la liste depuis { $from } : 
     .try = téléchargez-la dans votre navigateur, puis allod company update --from FICHIER
 node-not-a-list = Allod ne reconnaît dans { $from } ni la liste de datenanfragen.de ni celle de la CNIL.
     .try = allod company update
-
-## Output.
-
-companies-none = Allod ne connaît encore aucune de vos entreprises. Importez un relevé bancaire ou vos e-mails : allod import FICHIER
-companies-merge-counts = Elles ne feront plus qu’une entreprise, appelée { $name }. Leurs paiements, e-mails et lettres compteront ensemble, y compris ceux à venir.
-companies-merge-requests = Vos demandes à { $name } partiront par Allod vers la relation « { $peer } », avec ce qu’elles contiennent, par exemple une nouvelle adresse. Ne dites oui que si vous savez que c’est bien cette entreprise.
-companies-merge-letters = Vos lettres à { $name } iront à { $to }.
 companies-by-salary = { $count } { $count ->
     [one] salaire
    *[other] salaires

@@ -11,10 +11,6 @@ customer-list-numbered = { $count ->
    *[other] { $count } rows have the number of a connected customer.
  }
 
-## Help.
-
-help-import-number = For a company: the column with your customer numbers. Rows are linked to the customers who have them, and the rest are imported unlinked
-
 ## The page.
 
 customer-list-link = Link

@@ -11,10 +11,6 @@ customer-list-numbered = { $count ->
    *[other] { $count } lignes portent le numéro d’un client relié.
  }
 
-## Help.
-
-help-import-number = Pour une entreprise : la colonne de vos numéros de client. Les lignes sont rattachées aux clients qui les ont, et les autres sont importées sans client
-
 ## The page.
 
 customer-list-link = Rattacher

@@ -18,7 +18,6 @@ domain-gone = Be careful: { $site } can no longer be verified as its website. It
 domain-silent = The website it gave didn’t respond. Allod will try again.
 domain-restore-awaited = Its website, { $site }, hasn’t confirmed this restore.
 domain-restore-confirmed = { $peer } restored its data from a backup. Its website, { $site }, confirmed this on { $at }.
-domain-removed = You no longer have a verified website. Remove the old key from the file on your site too.
 
 ## Events.
 
@@ -40,10 +39,5 @@ page-domain-again = Check again
 ## Help.
 
 help-admin = Manage your company’s domain, staff, gateway keys, systems, mirror and store
-help-admin-domain = Verify your company’s website, or show whether it’s verified
-help-admin-domain-prove = Print the file to publish on your website, and check that it’s there
-help-admin-domain-prove-name = The website, such as shop.example
-help-admin-domain-prove-new-key = Replace the key, if someone may have one of your backups and your 24 words
 help-peer-verify = Check a company’s website now; Allod also does this every week
 help-peer-verify-who = The company’s name
-help-admin-domain-remove = Remove the proof and its key; the next proof gets a new key

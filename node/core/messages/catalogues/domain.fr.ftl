@@ -18,7 +18,6 @@ domain-gone = Attention : elle ne prouve plus que le site { $site } est le sien
 domain-silent = Le site qu’elle indique n’a pas répondu. Allod réessaiera.
 domain-restore-awaited = Son site, { $site }, n’a pas confirmé cette restauration.
 domain-restore-confirmed = { $peer } a restauré ses données à partir d’une sauvegarde. Son site, { $site }, l’a confirmé le { $at }.
-domain-removed = Vous n’avez plus de site vérifié. Retirez aussi l’ancienne clé de son fichier.
 
 ## Events.
 
@@ -40,10 +39,5 @@ page-domain-again = Vérifier de nouveau
 ## Help.
 
 help-admin = Gérer le domaine, le personnel, les clés de passerelle, les systèmes et la base de l’entreprise
-help-admin-domain = Vérifier le site de votre entreprise, ou afficher s’il l’est
-help-admin-domain-prove = Afficher le fichier à publier sur votre site, et regarder s’il y est
-help-admin-domain-prove-name = Le site, par exemple shop.example
-help-admin-domain-prove-new-key = Remplacer la clé, si quelqu’un détient peut-être une de vos sauvegardes et vos 24 mots
 help-peer-verify = Vérifier tout de suite le site d’une entreprise ; Allod le fait aussi chaque semaine
 help-peer-verify-who = Le nom de l’entreprise
-help-admin-domain-remove = Retirer la preuve et sa clé ; la prochaine preuve aura une nouvelle clé

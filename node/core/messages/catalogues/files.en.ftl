@@ -11,10 +11,6 @@ files-exported = { $count ->
     [one] { $count } original file is included too, in the folder { $folder }.
    *[other] { $count } original files are included too, in the folder { $folder }.
 }
-files-returned = { $count ->
-    [one] { $count } original file has been restored.
-   *[other] { $count } original files have been restored.
-}
 files-not-exported = The original files of your documents aren’t included. To include them: allod export --to all.zip
 files-zip-needs-file = A ZIP file can’t be shown on screen.
     .try = allod export --to all.zip

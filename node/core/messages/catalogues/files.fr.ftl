@@ -11,10 +11,6 @@ files-exported = { $count ->
     [one] { $count } original s’y trouve aussi, dans le dossier { $folder }.
    *[other] { $count } originaux s’y trouvent aussi, dans le dossier { $folder }.
 }
-files-returned = { $count ->
-    [one] { $count } original a retrouvé sa place.
-   *[other] { $count } originaux ont retrouvé leur place.
-}
 files-not-exported = Les originaux de vos documents n’y sont pas. Pour les avoir aussi : allod export --to tout.zip
 files-zip-needs-file = Un fichier ZIP ne s’affiche pas à l’écran.
     .try = allod export --to tout.zip

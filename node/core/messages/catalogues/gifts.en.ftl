@@ -78,17 +78,3 @@ page-gifts-refused = { $bills ->
     [0] What { $peer } sent under “{ $kind }” will be kept separate.
    *[other] You’ve said no to bills from { $peer }.
  }
-invoices-to-pay = { $amount } to pay
-invoices-owed = { $amount } owed to you
-invoices-credit-note = Credit note of { $amount }
-invoices-replaced = Replaced
-invoices-not-accepted = Not accepted yet
-invoices-none = Bills that shops send you appear here.
-invoices-save-pdf = Save the PDF
-invoices-accept = <b>Accept bills from { $peer }?</b> You’re only asked once. Accepting pays nothing.
-invoices-is-paid = The bill is marked as paid.
-invoices-is-unpaid = The bill is marked as unpaid.
-invoices-repeated = Number used twice
-invoices-repeated-why = An earlier bill has the same number, so this one isn’t in your total. Ask the company before you pay.
-invoices-changed = changed since it came
-invoices-added-later = Added after this bill came: { $added }. Check with the company before you pay.

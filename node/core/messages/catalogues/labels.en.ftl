@@ -1,14 +1,9 @@
-
 # Buttons, tags and headings that several screens share.
 
 label-back-up = Back up
 label-choose = Choose
 label-company = Company
-label-compare = Compare
 label-connect = Connect
-label-correct-the-address = Correct the address
-label-currency = Currency
-label-details = Details
 label-download = Download
 label-downloads = Downloads
 label-edit = Edit
@@ -32,9 +27,7 @@ label-say-no = Say no
 label-send = Send
 label-show = Show
 label-something-else = Something else
-label-stop-reading = Stop reading
 label-taking-back = Taking back
 label-unchecked = Unchecked
 label-use-this-address = Use this address
 label-waiting = Waiting
-label-withdraw = Withdraw

@@ -1,14 +1,9 @@
-
 # Buttons, tags and headings that several screens share.
 
 label-back-up = Sauvegarder
 label-choose = Choisir
 label-company = Entreprise
-label-compare = Comparer
 label-connect = Relier
-label-correct-the-address = Corriger l’adresse
-label-currency = Devise
-label-details = Détails
 label-download = Télécharger
 label-downloads = Téléchargements
 label-edit = Modifier
@@ -32,9 +27,7 @@ label-say-no = Refuser
 label-send = Envoyer
 label-show = Afficher
 label-something-else = Autre chose
-label-stop-reading = Ne plus lire
 label-taking-back = Reprise en cours
 label-unchecked = À vérifier
 label-use-this-address = Utiliser cette adresse
 label-waiting = En attente
-label-withdraw = Retirer

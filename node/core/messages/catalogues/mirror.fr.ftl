@@ -48,36 +48,3 @@ mirror-why = { $fault ->
         [locks] cherchez les transactions longues dans pg_stat_activity
        *[other] consultez le journal du serveur
      }
-
-## Output.
-
-mirror-place = Le miroir est le schéma allod dans { $database }.
-mirror-state-filling = Il est en cours de remplissage.
-mirror-state-current = Il est à jour.
-mirror-state-behind = Il est en retard.
-mirror-down = Le miroir est en panne : aucun client n’apprend que ses copies ont été retirées. { mirror-why }
-    .try = { mirror-why.try }
-mirror-due = Les lignes { $count ->
-    [one] d’un client
-   *[other] de { $count } clients
- } attendent leur mise à jour.
-mirror-locked = La base ne laisse pas Allod modifier les lignes { $count ->
-    [one] d’un client
-   *[other] de { $count } clients
- }. Allod continue d’essayer.
-    .try = cherchez les transactions longues dans pg_stat_activity, et vos propres clés qui renvoient au schéma allod
-mirror-answers = aucune panne constatée
-mirror-removed = Il n’y a plus de miroir.
-mirror-emptied = Ses tables ne contiennent plus les lignes de vos clients. Les journaux et les sauvegardes de la base peuvent encore les contenir.
-mirror-left = L’ancienne base n’a pas pu être vidée. Vous avez déclaré que ses copies n’existent plus, et c’est ce que liront vos clients.
-mirror-file-open = D’autres personnes sur cet ordinateur peuvent lire l’URL : { HIDE($bare-path) }
-check-mirror = miroir
-
-## Help.
-
-help-admin-mirror = Conserver ce que vos clients prêtent dans votre base PostgreSQL
-help-admin-mirror-set = Créer le schéma allod dans une base et le remplir ; une ancienne base est d’abord vidée
-help-admin-mirror-set-url-file = Le fichier qui contient l’URL de la base
-help-admin-mirror-set-yes = Si l’ancienne base ne peut pas être vidée, déclarer que ses copies n’existent plus
-help-admin-mirror-remove = Vider les tables du miroir, et cesser de les remplir
-help-admin-mirror-remove-yes = Si la base ne peut pas être vidée, déclarer que ses copies n’existent plus

@@ -155,33 +155,7 @@ doctor-relay-needed = { $peer } has no public address. If they’re on another n
     .try = on both sides: allod relay add URL; then ask them for an invitation and run: allod peer accept --moved { $peer }
 doctor-relay-theirs = { $peer } can be reached at the relay { $relay }, which you don’t use. Unless you can reach each other directly, they won’t get any updates from you, even when you take something back.
     .try = allod relay follow { $peer }
-doctor-mailboxes-lost = The relay { $relay } has lost messages or gone offline. You may not have heard that these customers took their data back: { $peers }.
-    .try = don’t use their data until they’re back in touch; allod relay lost lists them all
-doctor-relay-single = Customers reach you through one relay, { $relay }. If it fails or loses its messages, you won’t learn that they took their data back.
-    .try = allod relay add URL, with a second relay
-doctor-codes-unfiled = One of your relays isn’t accepting your counter codes, so customers may not be able to use them.
-    .try = check this computer’s date and time, then allod relay list
-doctor-codes-dead = { $count ->
-    [one] One printed code names
-   *[other] { $count } printed codes name
- } only relays that you no longer use, so phones can’t connect with { $count ->
-    [one] it.
-   *[other] them.
- }
-    .try = allod code list, then print a new one
-doctor-certificate-refused = The gateway refused its new certificate, and still uses the old one.
-    .try = read the reason in Allod’s log, correct the files, and reload Allod
-doctor-certificate-ending = The gateway’s certificate has expired, or expires within { $days } days.
-    .try = renew it, and reload Allod
 relays-lost-none = No customer’s messages are known to be lost.
-relays-lost-title = Lost messages
-relays-lost-relay = Relay
-relays-lost-lead = These customers may have taken their details back. Don’t use those details until you hear from them.
-relays-check-silent = A relay isn’t responding
-relays-check-lost = A relay has lost messages
-relays-check-single = Add a second relay
-relays-check-codes = Print a new counter code
-relays-check-certificate = Check the gateway’s certificate
 doctor-listen-nearby = Only computers on your own network can reach you, but you can reach others. To connect two computers behind routers, you need a relay.
 doctor-listen-private = Only computers on your own network can reach you, because all your addresses are private. Customers elsewhere can’t connect or tell you when they take something back.
     .try = allod relay add URL; or allod admin reach router; or forward port { $port } to this computer yourself, then: allod admin reach address YOUR-NAME

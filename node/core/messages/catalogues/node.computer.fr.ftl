@@ -155,30 +155,7 @@ doctor-relay-needed = { $peer } n’a pas d’adresse publique. Si vous êtes su
     .try = des deux côtés : allod relay add URL ; puis demandez une invitation, pour : allod peer accept --moved { $peer }
 doctor-relay-theirs = { $peer } est joignable par le relais { $relay }, que vous n’utilisez pas. Sauf liaison directe, rien ne lui parvient de vous, pas même ce que vous reprenez.
     .try = allod relay follow { $peer }
-doctor-mailboxes-lost = Le relais { $relay } a perdu des messages ou ne répond plus. Ces clients ont peut-être repris leurs données sans que vous le sachiez : { $peers }.
-    .try = n’utilisez pas leurs données avant leur retour ; allod relay lost les affiche tous
-doctor-relay-single = Vos clients passent par un seul relais, { $relay }. S’il tombe en panne ou perd ses messages, vous ne saurez pas qu’ils ont repris leurs données.
-    .try = allod relay add URL, avec un second relais
-doctor-codes-unfiled = Un de vos relais n’accepte pas vos codes de comptoir : vos clients risquent de ne pas pouvoir s’en servir.
-    .try = vérifiez la date et l’heure de cet ordinateur, puis allod relay list
-doctor-codes-dead = { $count ->
-    [one] Un code imprimé n’indique
-   *[other] { $count } codes imprimés n’indiquent
- } que des relais que vous avez quittés : les téléphones ne peuvent plus s’en servir.
-    .try = allod code list, puis imprimez-en un nouveau
-doctor-certificate-refused = La passerelle a refusé son nouveau certificat, et utilise encore l’ancien.
-    .try = lisez la raison dans le journal d’Allod, corrigez les fichiers, puis rechargez Allod
-doctor-certificate-ending = Le certificat de la passerelle a expiré, ou expire dans moins de { $days } jours.
-    .try = renouvelez-le, puis rechargez Allod
 relays-lost-none = À la connaissance d’Allod, aucun message de client n’est perdu.
-relays-lost-title = Messages perdus
-relays-lost-relay = Relais
-relays-lost-lead = Ces clients ont peut-être repris leurs informations. Ne les utilisez pas avant d’avoir de leurs nouvelles.
-relays-check-silent = Un relais ne répond pas
-relays-check-lost = Un relais a perdu des messages
-relays-check-single = Ajoutez un second relais
-relays-check-codes = Imprimez un nouveau code de comptoir
-relays-check-certificate = Vérifiez le certificat de la passerelle
 doctor-listen-nearby = Seuls les ordinateurs de votre réseau peuvent vous joindre, mais vous pouvez joindre les autres. Entre deux domiciles, il faut un relais.
 doctor-listen-private = Seuls les ordinateurs de votre réseau peuvent vous joindre, car toutes vos adresses sont privées. Hors de ce réseau, vos clients ne peuvent ni se relier à vous, ni vous faire savoir qu’ils reprennent une information.
     .try = allod relay add URL ; ou allod admin reach router ; ou rediriger vous-même le port { $port } vers cet ordinateur, puis : allod admin reach address VOTRE-NOM

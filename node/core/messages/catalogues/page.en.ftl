@@ -1,4 +1,3 @@
-
 # The page. A sentence may hold <b> and <mark>; what is put into it is escaped.
 
 page-months = January|February|March|April|May|June|July|August|September|October|November|December
@@ -31,7 +30,6 @@ page-go-on = Continue
 page-save = Save
 page-search = Search
 page-status = Status
-page-total = Total
 page-see-all = See all
 page-actions = Actions
 page-menu-more = More:
@@ -155,7 +153,6 @@ page-begin-title = Your address
 page-begin-lead = It stays on this device until you lend it.
 page-now-title = Get started
 page-now-start = Start
-page-now-import-how = A bank statement shows your contracts and price rises.
 page-now-connect = Connect a company
 page-now-connect-how = With its code or link. Nothing is lent yet.
 
@@ -266,7 +263,6 @@ page-add-contact = A person
 page-add-identity = An ID document
 page-add-preference = A preference
 page-add-document = Another document
-page-edit-details = Edit all details
 page-take-back-from = Take back from { $peer }
 page-remove = Remove
 page-remove-title = Remove “{ $thing }”?
@@ -277,83 +273,7 @@ page-remove-told = { $count ->
     }
 page-remove-not = Leave it
 page-removed = Removed.
-
-page-import-lead = Files are read on this computer, and sent to no one.
-page-import-choose = Choose files or an archive, or drop them here
-page-import-others = { $count ->
-    [one] one other
-   *[other] { $count } others
- }
-page-import-companies = Companies found
-page-import-health = Health
-page-import-kind-self = Let Allod work it out
-page-import-where = Where to find these files
-page-table-title = How should Allod read { $file }?
-page-table-lead = Nothing changes until you’ve checked the result.
-page-table-answer = Choose how to read it
-page-table-cells = The start of the file
-page-table-questions = Your choices
-page-table-others = Change something else
-page-table-show = Preview
-page-table-more = Something still isn’t clear. Check the questions below.
-page-table-check = Are these payments right?
-page-table-no-payments = These rows won’t count as payments
-page-table-check-readings = Are these readings right?
-page-import-replace = Replace my values with the ones in this file
-page-table-remembers = The next file with this layout will be read the same way.
-page-table-read = How Allod reads it
-page-table-read-as-before = Read using your choices for an earlier file
-page-table-correct = Read it differently
-page-import-passed-over = { $count ->
-        [one] One file in the archive was skipped
-       *[other] { $count } files in the archive were skipped
-    }
-page-import-brought = Recent imports
-page-import-nothing = Nothing imported
-page-import-new = { $count ->
-    [0] Nothing new
-    [one] One new item
-   *[other] { $count } new items
- }
-page-import-files = { $read ->
-        [one] { $read } of { $count } files was read
-       *[other] { $read } of { $count } files were read
-    }
-page-import-is-new = New
-page-import-changed = Changed
-page-import-before = Unchanged
-page-import-left-out = Skipped or worth checking
-page-import-held = { $count ->
-    [one] One value differs from what you typed or lend. It stays until you choose.
-   *[other] { $count } values differ from what you typed or lend. They stay until you choose.
- }
-page-import-unnamed = a file
-page-held-title = Which is right?
-page-held-lead = Only the marked values are kept. Changes go to those who have them.
-page-held-have = Current · { $peers } { $count ->
-    [one] has it.
-   *[other] have it.
- }
-page-held-own = Current
-page-held-get = { $peers } would get it too.
-page-held-kept = { $count ->
-        [0] Nothing has changed.
-        [one] The new value has been saved. Companies will get it if they can be reached.
-       *[other] The { $count } new values have been saved. Companies will get them if they can be reached.
-    }
-page-undo-held = Undo what others have too?
-page-undo-held-how = Everything else is undone. Those who have these would get the old values again.
-page-undo-held-do = Undo these too
-page-import-pdf = Is it a bank statement? Download it from your bank as a CSV file instead.
 page-undo = Undo
-page-undo-title = Undo the import of { $file }?
-page-undo-when = Imported
-page-undo-new = Items to remove
-page-undo-changed = Items to change back
-page-undo-by-hand = Your own changes since then are kept, and so is the file.
-page-undo-do = Undo import
-page-undone = Undone
-page-undone-now = The import has been undone.
 
 page-companies-all = All
 page-companies-empty = No companies yet.
@@ -573,11 +493,6 @@ page-waiting-title = Waiting for { $peer } to confirm
 page-waiting-open = Keep this page open.
 page-link-title = A company wants to connect with you
 
-page-move-link = I’m moving house
-page-move-take-back = Take your address back first
-page-moved-has = Received
-page-moved-away = Unreachable { $since }. It gets the address once it’s back while this computer is on.
-
 page-settings-doing = This device
 page-settings-runs = Allod is running
 page-settings-companies = Companies online
@@ -630,17 +545,6 @@ page-forgotten = Forgotten it? Use your 24 words
 page-first-what = Your data stays on this device. You lend a company what it needs, and can take it back. What a company has is always <mark>marked</mark>.
 page-first-benefit = Your bills, contracts and details in one place
 page-first-try-do = Try it with a bank statement first
-page-first-try = Your regular payments
-page-first-try-file = A statement from your bank
-page-first-try-where = On your bank’s website, look for “Export” or “Download” and choose CSV or OFX. Include as many months as you can.
-page-first-try-skip = Skip
-page-first-try-none = Allod can’t read any payments in this file. It reads CSV, OFX, QIF and CAMT, but not PDF.
-page-first-try-later = Allod isn’t sure what each column means. It will ask you after the next steps.
-page-first-try-not-kept = Nothing is saved until you’ve chosen a passphrase and written down your 24 words.
-page-first-try-keep = Save and continue
-page-first-try-other = Use another file
-page-first-try-kept = Your statement has been imported.
-page-first-try-not-in = Your statement hasn’t been imported yet.
 page-first-language = Continue in English
 page-first-before = Used Allod before?
 page-first-use-words = Restore a backup

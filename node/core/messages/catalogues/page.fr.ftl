@@ -1,4 +1,3 @@
-
 # La page. Une phrase peut contenir <b> et <mark> ; ce qu'on y met est échappé.
 
 page-months = janvier|février|mars|avril|mai|juin|juillet|août|septembre|octobre|novembre|décembre
@@ -31,7 +30,6 @@ page-go-on = Continuer
 page-save = Enregistrer
 page-search = Chercher
 page-status = État
-page-total = Total
 page-see-all = Tout voir
 page-actions = Actions
 page-menu-more = Plus :
@@ -155,7 +153,6 @@ page-begin-title = Votre adresse
 page-begin-lead = Elle reste sur cet appareil tant que vous ne la prêtez pas.
 page-now-title = Pour commencer
 page-now-start = Commencer
-page-now-import-how = Un relevé bancaire révèle vos contrats et leurs hausses.
 page-now-connect = Relier une entreprise
 page-now-connect-how = Avec son code ou son lien. Rien n’est encore prêté.
 
@@ -266,7 +263,6 @@ page-add-contact = Une personne
 page-add-identity = Une pièce d’identité
 page-add-preference = Une préférence
 page-add-document = Un autre document
-page-edit-details = Modifier toutes les informations
 page-take-back-from = Reprendre à { $peer }
 page-remove = Supprimer
 page-remove-title = Supprimer « { $thing } » ?
@@ -277,83 +273,7 @@ page-remove-told = { $count ->
     }
 page-remove-not = Laisser
 page-removed = Supprimé.
-
-page-import-lead = Les fichiers sont lus sur cet ordinateur, et ne sont envoyés à personne.
-page-import-choose = Choisissez des fichiers ou une archive, ou déposez-les ici
-page-import-others = { $count ->
-    [one] un autre
-   *[other] { $count } autres
- }
-page-import-companies = Entreprises trouvées
-page-import-health = Santé
-page-import-kind-self = Laisser Allod trouver
-page-import-where = Où trouver ces fichiers
-page-table-title = Comment lire { $file } ?
-page-table-lead = Rien ne change avant que vous ayez vérifié le résultat.
-page-table-answer = Indiquer comment le lire
-page-table-cells = Le fichier commence ainsi
-page-table-questions = Vos choix
-page-table-others = Changer autre chose
-page-table-show = Voir l’aperçu
-page-table-more = Il reste un doute. Voyez les questions ci-dessous.
-page-table-check = Ces paiements sont-ils exacts ?
-page-table-no-payments = Ces lignes ne compteront pas comme des paiements
-page-table-check-readings = Ces relevés sont-ils justes ?
-page-import-replace = Remplacer mes valeurs par celles de ce fichier
-page-table-remembers = Le prochain fichier de ce format sera lu de la même façon.
-page-table-read = Comment Allod le lit
-page-table-read-as-before = Lu comme vous l’aviez indiqué pour un fichier précédent
-page-table-correct = Le lire autrement
-page-import-passed-over = { $count ->
-        [one] Un fichier de l’archive a été laissé de côté
-       *[other] { $count } fichiers de l’archive ont été laissés de côté
-    }
-page-import-brought = Imports récents
-page-import-nothing = Rien n’a été importé
-page-import-new = { $count ->
-    [0] Rien de nouveau
-    [one] Un nouvel élément
-   *[other] { $count } nouveaux éléments
- }
-page-import-files = { $read ->
-        [one] { $read } fichier sur { $count } a été lu
-       *[other] { $read } fichiers sur { $count } ont été lus
-    }
-page-import-is-new = Nouveau
-page-import-changed = Modifié
-page-import-before = Inchangé
-page-import-left-out = Laissé de côté ou à vérifier
-page-import-held = { $count ->
-    [one] Une valeur diffère de celle que vous avez saisie ou prêtée. Elle reste en place jusqu’à votre choix.
-   *[other] { $count } valeurs diffèrent de celles que vous avez saisies ou prêtées. Elles restent en place jusqu’à votre choix.
- }
-page-import-unnamed = un fichier
-page-held-title = Quelle valeur garder ?
-page-held-lead = Seules les valeurs surlignées sont gardées. Les changements sont envoyés à ceux qui les ont.
-page-held-have = Actuelle · { $peers } { $count ->
-    [one] l’a.
-   *[other] l’ont.
- }
-page-held-own = Actuelle
-page-held-get = Serait aussi envoyé à { $peers }.
-page-held-kept = { $count ->
-        [0] Tout reste comme avant.
-        [one] La nouvelle valeur est enregistrée. Les entreprises la recevront si elles sont joignables.
-       *[other] Les { $count } nouvelles valeurs sont enregistrées. Les entreprises les recevront si elles sont joignables.
-    }
-page-undo-held = Annuler aussi ce que d’autres ont ?
-page-undo-held-how = Tout le reste est annulé. Ceux qui ont ces informations recevraient de nouveau les anciennes valeurs.
-page-undo-held-do = Annuler cela aussi
-page-import-pdf = C’est un relevé bancaire ? Récupérez-le au format CSV auprès de votre banque.
 page-undo = Annuler
-page-undo-title = Annuler cet import ({ $file }) ?
-page-undo-when = Importé
-page-undo-new = Éléments à supprimer
-page-undo-changed = Éléments à rétablir
-page-undo-by-hand = Vos modifications depuis sont conservées, et le fichier aussi.
-page-undo-do = Annuler l’import
-page-undone = Annulé
-page-undone-now = L’import est annulé.
 
 page-companies-all = Toutes
 page-companies-empty = Aucune entreprise pour l’instant.
@@ -570,11 +490,6 @@ page-waiting-title = En attente : { $peer } doit confirmer
 page-waiting-open = Laissez cette page ouverte.
 page-link-title = Une entreprise veut se relier à vous
 
-page-move-link = Je déménage
-page-move-take-back = Reprenez d’abord votre adresse
-page-moved-has = Reçue
-page-moved-away = Injoignable { $since }. L’adresse partira à son retour, si cet ordinateur est allumé.
-
 page-settings-doing = Cet appareil
 page-settings-runs = Allod est en marche
 page-settings-companies = Entreprises joignables
@@ -627,17 +542,6 @@ page-forgotten = Oubliée ? Utilisez vos 24 mots
 page-first-what = Vos données restent sur cet appareil. Vous les prêtez aux entreprises, et pouvez les reprendre. Ce qu’une entreprise a est <mark>surligné</mark>.
 page-first-benefit = Vos factures, contrats et informations au même endroit
 page-first-try-do = Essayer d’abord avec un relevé bancaire
-page-first-try = Vos paiements réguliers
-page-first-try-file = Un relevé de votre banque
-page-first-try-where = Sur le site de votre banque, cherchez « Exporter » ou « Télécharger », puis choisissez CSV ou OFX. Prenez autant de mois que possible.
-page-first-try-skip = Passer
-page-first-try-none = Allod ne peut lire aucun paiement dans ce fichier. Il lit les formats CSV, OFX, QIF et CAMT, mais pas les PDF.
-page-first-try-later = Allod n’est pas sûr du sens de chaque colonne. Il vous le demandera après les prochaines étapes.
-page-first-try-not-kept = Rien n’est enregistré avant le choix d’une phrase de passe et la copie de vos 24 mots.
-page-first-try-keep = Enregistrer et continuer
-page-first-try-other = Utiliser un autre fichier
-page-first-try-kept = Votre relevé a été importé.
-page-first-try-not-in = Votre relevé n’est pas encore importé.
 page-first-language = Continuer en français
 page-first-before = Vous aviez déjà Allod ?
 page-first-use-words = Restaurer une sauvegarde

@@ -37,8 +37,3 @@ rights-proof-until = This request is kept here as proof until { $until }.
 
 rights-probable-how = To include one, add --include RECORD to the reply. To find others: allod data search WORDS
 rights-own-word-warning = Anyone can give any name, or lend any address, to get another customer’s record or have it removed. Check before you take their word for it: for example, write to the address in the record.
-
-## The parts of a company's systems.
-
-rights-takes-no-file = A reply sent through Allod contains records, so you can’t use --file. Nothing was sent.
-    .try = allod set document/NAME/file=@FILE --about CUSTOMER, and then the answer without --file

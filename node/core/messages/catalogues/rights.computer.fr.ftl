@@ -37,8 +37,3 @@ rights-proof-until = Cette demande reste ici comme preuve jusqu’au { $until }.
 
 rights-probable-how = Pour en inclure une, ajoutez --include FICHE à la réponse. Pour en trouver d’autres : allod data search MOTS
 rights-own-word-warning = N’importe qui peut se donner un nom et prêter une adresse pour obtenir la fiche d’un autre client ou la faire retirer. Avant de vous fier à sa parole, vérifiez-la : écrivez par exemple à l’adresse de la fiche.
-
-## The parts of a company's systems.
-
-rights-takes-no-file = Une réponse par Allod contient des fiches et n’accepte pas --file. Rien n’a été envoyé.
-    .try = allod set document/NOM/file=@FICHIER --about CLIENT, puis la réponse sans --file

@@ -15,11 +15,3 @@ secret-missing-other = { $name } needs a password again.
 ## The page.
 
 secret-needed = Enter again
-secret-page-title = To enter again
-secret-page-enter = Enter it
-secret-page-mirror = Needs its URL again. Deletions wait until then.
-secret-page-mirror-how = If your old Allod has stopped for good, put the URL in a file and type: allod admin mirror set --url-file FILE
-secret-page-proxy = Not contacted until you re-enter its proxy’s password
-secret-page-mail = Not read until you re-enter its password
-secret-page-webhook = Not notified until you re-enter its webhook’s address
-secret-page-webhook-how = Backups don’t hold its address or secret. Enter the address again to get a new secret.

@@ -15,11 +15,3 @@ secret-missing-other = { $name } a de nouveau besoin d’un mot de passe.
 ## The page.
 
 secret-needed = À ressaisir
-secret-page-title = À ressaisir
-secret-page-enter = Ressaisir
-secret-page-mirror = Son URL est à ressaisir. Les suppressions attendent d’ici là.
-secret-page-mirror-how = Si votre ancien Allod est arrêté pour de bon, placez l’URL dans un fichier et tapez : allod admin mirror set --url-file FICHIER
-secret-page-proxy = Allod le contactera une fois le mot de passe du proxy ressaisi
-secret-page-mail = Allod la lira une fois son mot de passe ressaisi
-secret-page-webhook = Allod le préviendra une fois l’adresse du webhook ressaisie
-secret-page-webhook-how = Les sauvegardes ne contiennent ni son adresse ni son secret. Ressaisissez l’adresse pour recevoir un nouveau secret.

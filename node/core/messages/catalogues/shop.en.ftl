@@ -1,4 +1,3 @@
-
 # A company's page. Where a message has a twin that ends in -shop, a company reads the twin.
 
 page-place-customers = Customers
@@ -24,21 +23,13 @@ page-trouble-away-shop = The customer can’t be reached right now
 page-settings-reached = yes, last on { $at }
 page-settings-not-reached = not confirmed yet
 page-settings-companies-shop = Reachable from outside
-page-settings-firm = Your company
 page-leaving-what-shop = For other programs. What customers lend you isn’t included.
 
 page-about-me-shop = About the company
 page-found-not-shop = Nothing found. What customers lend is under <a href="/customers">Customers</a>.
 page-remove-customers = Customers you lend it to will be told to delete their copies. Anything you gave them to keep stays with them.
 page-change-goes-customers = Customers you’ve lent or given this to may get the change.
-page-import-customers = If you import your customer list, everyone in it appears under <a href="/customers">Customers</a>.
-page-held-kept-shop = { $count ->
-        [0] Everything stays as it was.
-        [one] The new value is kept, and customers have it.
-       *[other] The { $count } new values are kept, and customers have them.
-    }
 page-companies-all-shop = All
-page-collect-lead-shop = Allod imports its spreadsheets, contacts and other files automatically. Nothing is sent to customers this way.
 page-place-today-shop = Counter
 page-back-today-shop = Back to the counter
 page-doubt-paused-shop = { $peer } says they restored a backup. You can still read what they lent. Confirm it’s them, or wait until { $at }.

@@ -1,4 +1,3 @@
-
 # La page d’une entreprise. Quand un message a un jumeau en -shop, c’est lui que lit une entreprise.
 
 page-place-customers = Clients
@@ -24,21 +23,13 @@ page-trouble-away-shop = Ce client n’est pas joignable pour le moment
 page-settings-reached = oui, la dernière fois le { $at }
 page-settings-not-reached = pas encore confirmé
 page-settings-companies-shop = Joignable de l’extérieur
-page-settings-firm = Votre entreprise
 page-leaving-what-shop = Pour d’autres logiciels. Ce que les clients vous prêtent n’y figure pas.
 
 page-about-me-shop = L’entreprise
 page-found-not-shop = Aucun résultat. Ce que prêtent les clients est sous <a href="/customers">Clients</a>.
 page-remove-customers = Les clients à qui vous le prêtez doivent supprimer leur copie. Ce que vous avez donné définitivement leur reste.
 page-change-goes-customers = Les clients à qui vous l’avez prêté ou donné peuvent recevoir la modification.
-page-import-customers = Si vous importez votre fichier clients, toutes ses lignes apparaissent dans <a href="/customers">Clients</a>.
-page-held-kept-shop = { $count ->
-        [0] Tout reste comme avant.
-        [one] La nouvelle valeur est gardée, et des clients l’ont.
-       *[other] Les { $count } nouvelles valeurs sont gardées, et des clients les ont.
-    }
 page-companies-all-shop = Tous
-page-collect-lead-shop = Allod importe automatiquement ses tableaux, contacts et autres fichiers. Rien n’est envoyé aux clients par ce biais.
 page-place-today-shop = Comptoir
 page-back-today-shop = Retour au comptoir
 page-doubt-paused-shop = { $peer } dit avoir restauré une sauvegarde. Ce qui était prêté reste lisible. Confirmez son identité, ou attendez le { $at }.

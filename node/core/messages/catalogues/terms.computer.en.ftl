@@ -36,13 +36,4 @@ terms-column-sentence = Sentence
 terms-column-proposal = Proposal
 terms-column-agreement = Agreement
 terms-column-signed = Signed
-
-## The letter.
-
-terms-letter-subject = My terms for the use of my personal data
-terms-letter-greeting = Dear Sir or Madam,
-terms-letter-opening = I propose the following terms for the personal data that I have entrusted to you, or will entrust to you:
-terms-letter-answer = Please tell me in writing whether you accept them, decline them, or propose others. They become an agreement between us only if you expressly accept them. I will not take your silence as acceptance.
-terms-letter-rights = Whatever your reply, I retain all my legal rights.
-terms-letter-closing = Yours faithfully,
 terms-letter-written = { $peer } can’t sign through Allod, so this is a letter for you to send: { $files }. Check the address first. Only a written yes makes it an agreement.

@@ -36,13 +36,4 @@ terms-column-sentence = Phrase
 terms-column-proposal = Proposition
 terms-column-agreement = Accord
 terms-column-signed = Signé le
-
-## The letter.
-
-terms-letter-subject = Mes conditions pour l’utilisation de mes données personnelles
-terms-letter-greeting = Madame, Monsieur,
-terms-letter-opening = Je vous propose les conditions suivantes pour les données personnelles que je vous ai confiées ou vous confierai :
-terms-letter-answer = Je vous remercie de m’indiquer par écrit si vous les acceptez, les refusez ou en proposez d’autres. Elles ne formeront un accord entre nous que si vous les acceptez expressément. Votre silence ne vaudra pas acceptation.
-terms-letter-rights = Quelle que soit votre réponse, je conserve tous les droits que la loi me reconnaît.
-terms-letter-closing = Je vous prie d’agréer, Madame, Monsieur, mes salutations distinguées.
 terms-letter-written = { $peer } ne peut pas signer dans Allod. Voici donc une lettre à envoyer vous-même : { $files }. Vérifiez d’abord l’adresse. Seul un oui écrit en fait un accord.

@@ -199,7 +199,6 @@ terms-page-what = Which terms do you want?
 terms-page-more = Add conditions
 terms-page-own = Write your own
 terms-page-own-label = A full sentence, in your own words
-terms-page-letter-lead = Check the address, and send it yourself. Only a written yes makes it an agreement.
 terms-page-sign = Sign
 terms-page-machine = The machine-readable version, which is also signed
 terms-page-receipts = Receipts

@@ -199,7 +199,6 @@ terms-page-what = Quelles conditions voulez-vous ?
 terms-page-more = Ajouter des conditions
 terms-page-own = Écrire la vôtre
 terms-page-own-label = Une phrase entière, avec vos mots
-terms-page-letter-lead = Vérifiez l’adresse, puis envoyez-la vous-même. Seul un oui écrit en fait un accord.
 terms-page-sign = Signer
 terms-page-machine = Les lignes pour les logiciels, signées elles aussi
 terms-page-receipts = Reçus

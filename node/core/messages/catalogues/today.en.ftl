@@ -1,12 +1,6 @@
-## The command `today`.
-
-today-bills = Bills to pay (allod bill show ID):
-today-bills-to-check = To check, and not in your total (allod bill show ID):
-today-offered-bills = Companies whose bills you haven’t accepted yet (allod data gift list):
 today-requests = Requests for your details (allod request show ID):
 today-letters = Customers’ requests to answer (allod letter show ID):
 today-messages = Messages to answer (allod message list NAME):
-today-contracts = Contracts that renew soon (allod contract show NAME):
 today-nothing = No request, bill or renewal is waiting for you. The page also has news and reminders.
     .try = allod open
 help-today = Show what is waiting for you: requests, bills to pay and renewals

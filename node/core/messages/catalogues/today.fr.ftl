@@ -1,12 +1,6 @@
-## The command `today`.
-
-today-bills = Factures à payer (allod bill show ID) :
-today-bills-to-check = À contrôler, et hors de votre total (allod bill show ID) :
-today-offered-bills = Entreprises dont vous n’avez pas encore accepté les factures (allod data gift list) :
 today-requests = Demandes d’informations (allod request show ID) :
 today-letters = Demandes de clients à traiter (allod letter show ID) :
 today-messages = Messages sans réponse (allod message list NOM) :
-today-contracts = Contrats bientôt renouvelés (allod contract show NOM) :
 today-nothing = Aucune demande, facture ou échéance ne vous attend. La page donne aussi les nouvelles et les rappels.
     .try = allod open
 help-today = Afficher ce qui vous attend : demandes, factures à payer et échéances

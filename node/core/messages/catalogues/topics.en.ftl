@@ -1,4 +1,3 @@
-
 # The help page. Each line of a text is a paragraph.
 
 topic-lending = Lending and taking back

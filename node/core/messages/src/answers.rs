@@ -1,14 +1,17 @@
 //! Describes computed answers for people, on the page and in the terminal alike.
 
-use allod_finance::computed::{AGE_BANDS, MONTHLY_MAX, NO_CURRENCY, YEARLY_MAX_KWH};
+use allod_api::value_text;
 use allod_protocol::model::{
     relay::{Area, ComputedAnswer},
     value::Scalar,
 };
-use allod_text::json::scalar_to_json;
-use serde_json::Value as Json;
+use allod_text::{
+    answers::{AGE_BANDS, MONTHLY_MAX, NO_CURRENCY, YEARLY_MAX_KWH},
+    json::scalar_to_json,
+};
+use serde_json::{Value, Value as Json};
 
-use crate::{Lang, Message, Messages, currency::currency_affixes, plain};
+use crate::{Lang, Message, Messages, answers, currency::currency_affixes, plain};
 
 /// The end of the ids of an answer's messages, such as `age-band`.
 #[must_use]
@@ -132,6 +135,18 @@ fn monthly_amount_message(lang: Lang, answer: ComputedAnswer, text: &str) -> Opt
     };
     let [before, after] = currency_affixes(lang, currency);
     Some(msg!(id, number = amount, currency, before, after))
+}
+
+/// The label and the formatted value of a computed answer. A path that is no known answer is
+/// returned with its value as it is.
+pub fn describe_answer(lang: Lang, path: &str, value: &Value) -> (String, String) {
+    match ComputedAnswer::parse(path) {
+        Some(answer) => (
+            answers::label(lang, answer),
+            answers::json_value(lang, answer, value),
+        ),
+        None => (plain(path), plain(&value_text(value))),
+    }
 }
 
 #[cfg(test)]

@@ -27,8 +27,8 @@ use maud::Html;
 use serde_json::Value;
 
 use crate::{
-    Lang, answers, bills,
-    insights::figures::find_group_name,
+    Lang, answers,
+    figures::find_group_name,
     letter_format::{long_date, month_name},
     locale::{Locale, bdi, timestamp_of},
     plain, purpose_id,
@@ -496,8 +496,8 @@ fn reading_term_id(term: &str) -> Option<&'static str> {
 /// The id of the name of a document's category or subtype, if the term is one.
 fn document_category_id(term: &str) -> Option<&'static str> {
     match DocumentCategory::parse(term) {
-        Some(category) => Some(bills::category_id(category)),
-        None => Subtype::parse(term).map(bills::subtype_id),
+        Some(category) => Some(category_id(category)),
+        None => Subtype::parse(term).map(subtype_id),
     }
 }
 
@@ -785,6 +785,33 @@ pub fn purpose(locale: &Locale, purpose: &str) -> Html {
 /// [`purpose_id`].
 pub(crate) fn purpose_phrase_id(term: &str) -> String {
     format!("page-for-{term}")
+}
+
+/// The id of a category's name.
+pub const fn category_id(category: DocumentCategory) -> &'static str {
+    match category {
+        DocumentCategory::Bill => "documents-category-bill",
+        DocumentCategory::CreditNote => "documents-category-credit_note",
+        DocumentCategory::Other => "documents-category-other",
+    }
+}
+
+/// The id of a subtype's name.
+pub const fn subtype_id(subtype: Subtype) -> &'static str {
+    match subtype {
+        Subtype::Reminder => "documents-category-reminder",
+        Subtype::Correction => "documents-category-correction",
+        Subtype::Announcement => "documents-category-announcement",
+        Subtype::PriceNotice => "documents-category-price_notice",
+        Subtype::Balance => "documents-category-balance",
+        Subtype::SelfBilled => "documents-category-self_billed",
+        Subtype::Schedule => "documents-category-schedule",
+        Subtype::Payslip => "documents-category-payslip",
+        Subtype::Quote => "documents-category-quote",
+        Subtype::ProForma => "documents-category-pro_forma",
+        Subtype::Receipt => "documents-category-receipt",
+        Subtype::Unread => "documents-category-unread",
+    }
 }
 
 #[cfg(test)]

@@ -9,7 +9,8 @@
 //! `: ; ! ?` and inside « » are inserted here, so that nobody has to type them, and `de` and `que`
 //! are elided before an argument.
 //!
-//! A feature's module has the wording that several interfaces share.
+//! A feature's module has the wording that several interfaces share. The node's modules [`install`]
+//! catalogues of their own.
 //!
 //! # Example
 //!
@@ -27,15 +28,14 @@
 //! ```
 
 #[macro_use]
+pub mod catalogue;
+#[macro_use]
 mod message;
 
+pub mod accounts;
 pub mod answers;
 pub mod assistants;
-pub mod audit;
-pub mod bills;
-pub mod buying;
 pub mod connect;
-pub mod corrections;
 mod currency;
 pub mod customers;
 pub mod delivery;
@@ -43,11 +43,10 @@ pub mod doctor;
 mod elision;
 pub mod failure;
 pub mod fields;
+pub mod figures;
 mod html;
-pub mod imports;
-pub mod insights;
 pub mod letter_format;
-pub mod letters;
+pub mod letter_state;
 pub mod locale;
 pub mod publisher;
 mod quoting;
@@ -56,17 +55,16 @@ pub mod record_text;
 pub mod relays;
 mod request_state;
 pub mod rights;
-pub mod selling;
-pub mod senders;
-pub mod statements;
 pub mod terms;
 #[cfg(test)]
 mod tests;
 pub mod typed;
-#[cfg(test)]
-mod uses;
 
-use std::{borrow::Cow, io, sync::LazyLock};
+use std::{
+    borrow::Cow,
+    io,
+    sync::{Arc, Mutex},
+};
 
 pub use allod_platform::shell::quoted as for_shell;
 use allod_protocol::step::command::EventKind;
@@ -80,6 +78,7 @@ use itertools::Itertools;
 use jiff::tz::TimeZone;
 
 pub use self::{
+    catalogue::{Catalogue, install, phone_source, source},
     html::HtmlExt,
     message::{Argument, Facts, Message},
     quoting::quotable,
@@ -88,38 +87,19 @@ pub use self::{
 /// One language's catalogue.
 pub struct Messages {
     lang: Lang,
-    /// It is parsed for the first message, since a command that prints JSON needs none.
-    bundle: LazyLock<FluentBundle<FluentResource>>,
+    bundle: Mutex<Option<Arc<Bundle>>>,
 }
+
+type Bundle = FluentBundle<FluentResource>;
 
 static ENGLISH: Messages = Messages {
     lang: Lang::English,
-    bundle: LazyLock::new(|| Messages::load(Lang::English)),
+    bundle: Mutex::new(None),
 };
 static FRENCH: Messages = Messages {
     lang: Lang::French,
-    bundle: LazyLock::new(|| Messages::load(Lang::French)),
+    bundle: Mutex::new(None),
 };
-
-/// The shorter catalogue of a phone, as `build.rs` made it.
-fn phone_source(lang: Lang) -> &'static str {
-    lang.pick(
-        include_str!(concat!(env!("OUT_DIR"), "/phone.en.ftl")),
-        include_str!(concat!(env!("OUT_DIR"), "/phone.fr.ftl")),
-    )
-}
-
-/// All catalogues of a language, as `build.rs` joined them.
-fn source(lang: Lang) -> String {
-    if cfg!(target_arch = "wasm32") {
-        return phone_source(lang).to_owned();
-    }
-    lang.pick(
-        include_str!(concat!(env!("OUT_DIR"), "/en.ftl")),
-        include_str!(concat!(env!("OUT_DIR"), "/fr.ftl")),
-    )
-    .to_owned()
-}
 
 /// The names of all events.
 #[must_use]
@@ -152,8 +132,8 @@ impl Messages {
 
     /// Parses a language's catalogue, and sets up its number format, its functions and, for French,
     /// its typography.
-    fn load(lang: Lang) -> FluentBundle<FluentResource> {
-        let resource = FluentResource::try_new(source(lang))
+    fn load(lang: Lang, source: String) -> Bundle {
+        let resource = FluentResource::try_new(source)
             .map_err(|(_, errors)| errors)
             .expect("the catalogue is built in, and a test reads all of it");
         let mut bundle =
@@ -188,7 +168,7 @@ impl Messages {
     /// Whether there is such a message.
     #[must_use]
     pub fn has(&self, id: &str) -> bool {
-        self.bundle.has_message(id)
+        self.bundle().has_message(id)
     }
 
     /// The sentence with this id, if the catalogue has one.
@@ -227,7 +207,8 @@ impl Messages {
     /// Formats a message, or one of its attributes. Returns `None` if the catalogue has no such
     /// text.
     fn format(&self, id: &str, attribute: Option<&str>, facts: &Facts) -> Option<String> {
-        let message = self.bundle.get_message(id)?;
+        let bundle = self.bundle();
+        let message = bundle.get_message(id)?;
         let pattern = match attribute {
             Some(name) => message.get_attribute(name)?.value(),
             None => message.value()?,
@@ -260,9 +241,7 @@ impl Messages {
             arguments.set(name.clone(), value);
         }
 
-        let text = self
-            .bundle
-            .format_pattern(pattern, Some(&arguments), &mut Vec::new());
+        let text = bundle.format_pattern(pattern, Some(&arguments), &mut Vec::new());
         Some(elision::apply(&text))
     }
 
@@ -410,7 +389,7 @@ fn group_thousands(digits: &str, lang: Lang) -> String {
 }
 
 /// A text of the letters' files, with the typography of its language.
-fn typeset(lang: Lang, text: &str) -> String {
+pub fn typeset(lang: Lang, text: &str) -> String {
     if lang == Lang::French {
         french_spaces(text).into_owned()
     } else {

@@ -3,6 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{CodeJson, GrantJson, PeerJson, RelayJson};
+use allod_protocol::model::relay::Category;
+
+use crate::{Lang, Messages, plain};
 
 /// The relays that we share with some peers but have not added ourselves, because an invitation
 /// named them. Each comes with the names of those peers.
@@ -90,4 +93,23 @@ pub fn holders(names: &[String], peers: &[PeerJson], given: &[GrantJson]) -> Vec
         .filter(|name| holding.contains(name.as_str()))
         .cloned()
         .collect()
+}
+
+/// The name of a category, such as "Energy".
+#[must_use]
+pub fn category(lang: Lang, word: &str) -> String {
+    let id = match Category::parse(word) {
+        Some(Category::Energy) => "quote-requests-category-energy",
+        Some(Category::Phone) => "quote-requests-category-phone",
+        Some(Category::Insurance) => "quote-requests-category-insurance",
+        Some(Category::Bank) => "quote-requests-category-bank",
+        Some(Category::Home) => "quote-requests-category-home",
+        Some(Category::Moving) => "quote-requests-category-moving",
+        Some(Category::Vehicles) => "quote-requests-category-vehicles",
+        Some(Category::Travel) => "quote-requests-category-travel",
+        Some(Category::Shopping) => "quote-requests-category-shopping",
+        Some(Category::Other) => "quote-requests-category-other",
+        None => return plain(word),
+    };
+    Messages::of(lang).text(id)
 }

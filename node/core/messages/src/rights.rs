@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use allod_api::{LetterJson, RequestJson, Url};
 
-use crate::{Lang, Messages, letters::wording, locale::Locale, request_state::state_id};
+use crate::{Lang, Messages, locale::Locale, request_state::state_id};
 
 /// The letter of a request, if it was made by letter. On a phone this is always `None`, so that the
 /// code for wording letters is left out of the phone's download.
@@ -18,7 +18,7 @@ pub fn letter_of(request: &RequestJson) -> Option<&LetterJson> {
 /// What is asked, in a few words.
 pub fn subject(request: &RequestJson, lang: Lang) -> String {
     match letter_of(request) {
-        Some(letter) => wording::subject(letter, lang),
+        Some(letter) => crate::letter_state::subject(letter, lang),
         None => Messages::of(lang).text(request.right.subject_id()),
     }
 }
@@ -26,7 +26,7 @@ pub fn subject(request: &RequestJson, lang: Lang) -> String {
 /// The state of a request in one line.
 pub fn state_text(locale: &Locale, request: &RequestJson) -> String {
     if let Some(letter) = letter_of(request) {
-        return wording::title(letter, locale.lang());
+        return crate::letter_state::title(letter, locale.lang());
     }
     let id = state_id(&request.state);
     locale.text(msg!(

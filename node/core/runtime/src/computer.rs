@@ -3,6 +3,7 @@
 
 mod connection;
 pub mod proxy;
+pub mod server;
 pub mod tls;
 pub mod web;
 
@@ -112,4 +113,11 @@ impl From<HomeError> for Failure {
         }
         .into()
     }
+}
+
+/// Starts a background task. It is boxed, since tokio's scheduler is compiled again for each type of
+/// task.
+pub fn spawn(task: impl Future<Output = ()> + Send + 'static) {
+    let task: BoxFuture<'static, ()> = Box::pin(task);
+    tokio::spawn(task);
 }

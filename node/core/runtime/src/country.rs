@@ -19,9 +19,8 @@ struct Country {
     names: Vec<String>,
 }
 
-static COUNTRIES: LazyLock<Countries> = LazyLock::new(|| {
-    toml::from_str(include_str!("../../../letters/countries.toml")).expect("a test reads it")
-});
+static COUNTRIES: LazyLock<Countries> =
+    LazyLock::new(|| toml::from_str(include_str!("../countries.toml")).expect("a test reads it"));
 
 /// The code of a country that is written as a name or as a code, if the list or Allod's laws know
 /// it.

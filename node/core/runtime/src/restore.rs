@@ -5,8 +5,8 @@ use std::io::Read;
 
 use allod_crypto::{Phrase, UnlockError, Vault, VaultError};
 use allod_protocol::{
-    back_office::mirror::DatabaseName,
     model::{
+        database::DatabaseName,
         relay::{MailboxSecret, NamedBy, RelayAccess, RelayUrl},
         time::Now,
     },

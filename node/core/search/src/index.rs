@@ -10,23 +10,25 @@
 //! which the books, the register of companies and queries get their records, leaves them out.
 
 pub mod blocks;
-mod books;
 mod budget;
 pub mod contacts;
-mod encoding;
+mod derived;
+pub(crate) mod encoding;
+#[cfg(test)]
+mod fixtures;
 pub mod links;
 mod numbers;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod query;
 mod refresh;
 mod search;
-mod table;
+pub(crate) mod table;
 pub mod terms;
 #[cfg(test)]
 mod tests;
 mod words;
 
-use std::{cmp::Ordering, collections::BTreeMap, fmt, sync::Arc, time::Duration};
+use std::{cmp::Ordering, collections::BTreeMap, fmt, time::Duration};
 
 use allod_protocol::{
     model::id::RelationshipId, operations::scan::ScannedRecord, sharing::gift::SOURCE_PREFIX,
@@ -34,12 +36,12 @@ use allod_protocol::{
 use allod_text::row::{COLLECTED_PREFIX, Row};
 use serde_json::Value as Json;
 
-pub use self::{books::LazyBooks, numbers::NumberSearch, search::SearchHit};
 use self::{
     budget::Budgets,
     encoding::{Detail, EncodedRecord, as_str},
     table::{Pages, Table},
 };
+pub use self::{derived::Derived, numbers::NumberSearch, search::SearchHit};
 
 /// The capacity that is retained for encoding a record. Few are larger.
 const ENCODED_BYTES: usize = 16 << 10;
@@ -48,10 +50,9 @@ const ENCODED_BYTES: usize = 16 << 10;
 pub struct Index {
     /// The kinds that have records.
     tables: BTreeMap<String, Table>,
-    /// The node's name, by which finance recognises transfers to the owner's own accounts.
-    owner_name: String,
-    books: Option<Arc<LazyBooks>>,
-    are_books_stale: bool,
+    /// The node's name.
+    pub owner_name: String,
+    derived: Vec<derived::Cached>,
     /// How many records were put so far.
     revision: u64,
     budgets: Budgets,
@@ -60,12 +61,13 @@ pub struct Index {
 }
 
 impl Index {
-    fn new(owner: &str) -> Self {
+    /// An index without records.
+    #[must_use]
+    pub fn new(owner: &str) -> Self {
         Self {
             tables: BTreeMap::new(),
             owner_name: owner.to_owned(),
-            books: None,
-            are_books_stale: false,
+            derived: Vec::new(),
             revision: 0,
             budgets: Budgets::default(),
             scratch: Vec::with_capacity(ENCODED_BYTES),
@@ -73,8 +75,8 @@ impl Index {
     }
 
     /// Adds or replaces a record, within the budget of whoever gave or mailed it. A record without
-    /// fields is removed. The cached books are marked as stale if the change affects them.
-    fn upsert(&mut self, record: &ScannedRecord<'_>) {
+    /// fields is removed. What was derived is marked as stale if the change affects it.
+    pub fn upsert(&mut self, record: &ScannedRecord<'_>) {
         let table = match self.tables.get_mut(record.kind) {
             Some(table) => table,
             None => self.tables.entry(record.kind.to_owned()).or_default(),
@@ -91,10 +93,8 @@ impl Index {
         }
         let new = EncodedRecord::from_prefix(&self.scratch);
 
-        if !self.are_books_stale
-            && let Some(books) = &self.books
-        {
-            self.are_books_stale = books.are_affected_by(record.kind, old, new);
+        for cached in &mut self.derived {
+            cached.note_change(record.kind, old, new);
         }
 
         if old.is_some() {
@@ -127,7 +127,7 @@ impl Index {
 
     /// Returns a number that changes whenever a record of this kind is added, changed or removed,
     /// and 0 if the kind has no records. It restarts when the index is rebuilt, so compare two
-    /// values only while the books are the same.
+    /// values only while what is [`Derived`] is the same.
     #[must_use]
     pub fn revision(&self, kind: &str) -> u64 {
         self.tables.get(kind).map_or(0, |table| table.revision)
@@ -289,7 +289,7 @@ impl Index {
             .collect()
     }
 
-    fn pages(&self, kind: &str) -> Option<&Pages> {
+    pub fn pages(&self, kind: &str) -> Option<&Pages> {
         self.tables.get(kind).map(|table| &table.pages)
     }
 

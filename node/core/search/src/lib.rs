@@ -9,11 +9,17 @@
 //!   that are linked to no customer.
 //! - [`terms`] is the rule by which a company finds a customer, also by lent values.
 //! - [`contacts`] is a company's smaller index of its contacts, which is kept in [`blocks`].
-//! - [`Index::lazy_books`] caches the books of `allod-finance`, as [`LazyBooks`].
+//! - [`Index::cache`] keeps what a module has [`Derived`] from the records, until a change affects it.
 //! - `Index::prepare_query` prepares read-only SQL. WebAssembly does not get it.
 
 mod index;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use self::index::query::Query;
-pub use self::index::{Index, LazyBooks, NumberSearch, SearchHit, blocks, contacts, links, terms};
+pub use self::index::{
+    Derived, Index, NumberSearch, SearchHit, blocks, contacts,
+    encoding::{EncodedRecord, as_str},
+    links,
+    table::Pages,
+    terms,
+};

@@ -16,8 +16,7 @@ use std::collections::BTreeSet;
 
 use allod_crypto::{CryptoRng, Vault};
 use allod_protocol::{
-    back_office::mirror::DatabaseName,
-    model::time::Now,
+    model::{database::DatabaseName, time::Now},
     operations::upgraded,
     step::{
         job::Job,

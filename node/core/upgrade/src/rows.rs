@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use allod_crypto::{CryptoRng, KeyedHmac, Vault};
 use allod_protocol::{
-    back_office::mirror::DatabaseName,
+    model::database::DatabaseName,
     step::{
         store::{Batch, StoreFault, StoreResult, View},
         table::Table,

@@ -39,7 +39,7 @@ use allod_data_folder::{
     config::{GatewaySettings, Settings, normalize_announced},
     init, relocation,
 };
-use allod_handlers::server::Api;
+use allod_handlers::server::{Api, Logic};
 use allod_network::NetworkCommand;
 use allod_platform::{
     file::display_path,
@@ -68,7 +68,6 @@ use tokio::{
     time::{Instant, sleep},
 };
 
-pub use self::store::Passphrase;
 use self::{
     network::{network_config, shut_down, start_network},
     shard::Takeover,
@@ -76,15 +75,17 @@ use self::{
 };
 use super::{
     control,
-    extension::{Extension, NoExtension},
+    process::{Embedding, Process},
 };
+
+pub use self::store::Passphrase;
 
 /// A running node.
 pub struct Daemon {
     node: Arc<Node>,
     api: Api,
     client: Client,
-    extension: Arc<dyn Extension>,
+    process: Arc<dyn Process>,
     engine_exit: oneshot::Receiver<ThreadExit>,
     /// Takes the order to close all connections.
     pub network: mpsc::Sender<NetworkCommand>,
@@ -117,12 +118,14 @@ pub struct DaemonConfig {
     pub standby: bool,
     /// Tells the person at the terminal that the start waits for the shard's last writer.
     pub on_wait: Option<Box<dyn FnOnce() + Send + Sync>>,
-    pub extension: Arc<dyn Extension>,
+    /// The logic that the node has beyond the core.
+    pub modules: Vec<&'static Logic>,
+    pub process: Arc<dyn Process>,
     pub make_opener: Box<PrepareOpener>,
 }
 
 impl DaemonConfig {
-    /// Starts the node of this home as its settings say, without a passphrase or an extension.
+    /// Starts the node of this home as its settings say, without a passphrase or a module.
     #[must_use]
     pub fn new(home: PathBuf) -> Self {
         Self {
@@ -134,7 +137,8 @@ impl DaemonConfig {
             locked: false,
             standby: false,
             on_wait: None,
-            extension: Arc::new(NoExtension),
+            modules: Vec::new(),
+            process: Arc::new(Embedding),
             make_opener: Box::new(allod_daemon::engine::make_opener),
         }
     }
@@ -164,7 +168,7 @@ impl Daemon {
         if parts.standby && settings.store.postgres.is_none() {
             return Err(NodeRefusal::StandbyWithoutShard {}.into());
         }
-        let is_isolated = parts.extension.is_isolated();
+        let is_isolated = parts.process.is_isolated();
 
         let home = lock_home(&dir).await?;
         system_proxy::recall(&dir);
@@ -212,8 +216,8 @@ impl Daemon {
             &settings,
             allod_network::ports::without_unsupported_quic(listen),
         );
-        let extension = parts.extension;
-        if let Some(prologue) = extension.noise_prologue() {
+        let process = parts.process;
+        if let Some(prologue) = process.noise_prologue() {
             config.noise_prologue = prologue;
         }
         let background = Background::start().map_err(|error| NodeRefusal::Internal {
@@ -309,11 +313,11 @@ impl Daemon {
         };
 
         // Serve the API to the gateway, this process and the control socket.
-        let (router, api) = control::build_router(Arc::clone(&node), &extension);
+        let (router, api) = control::build_router(Arc::clone(&node), &parts.modules, &process);
         let gateway = gateway.map(|listener| spawn_gateway(listener, api.clone()));
         let transport = || socket::internal_transport(router.clone(), node.stopping());
         let client = Client::with_transport(COMPUTER, transport());
-        extension.attach(&api, transport()).await;
+        process.attach(&api, transport()).await;
 
         let home_watch = HomeWatch {
             home,
@@ -340,7 +344,7 @@ impl Daemon {
             node,
             api,
             client,
-            extension,
+            process,
             engine_exit,
             network,
             serving,
@@ -411,7 +415,7 @@ impl Daemon {
         if outcome.is_ok() {
             allod_daemon::daily_backups::catch_up(&self.api).await;
         }
-        self.extension.close(outcome.is_err()).await;
+        self.process.close(outcome.is_err()).await;
 
         let has_stopped = stop_engine(&self.node, self.takeover.as_ref()).await;
         if outcome.is_ok() {

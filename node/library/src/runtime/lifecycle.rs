@@ -32,7 +32,7 @@ use allod_runtime::{
 use allod_store::postgres::PostgresStore;
 use axum::Extension;
 
-use super::extension::extension_of;
+use super::process::process_of;
 
 /// `status` looks for peer problems only up to this many peers. It is called often, and a company
 /// may have 100,000.
@@ -119,7 +119,7 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
             .unwrap_or_default(),
         vault: vault.into(),
         revocation_waits: vault == VaultState::Sealed && revocation_mark::is_set(&node.home),
-        replaced: extension_of(&api).is_replaced(),
+        replaced: process_of(&api).is_replaced(),
         store: StoreJson {
             engine: store.engine.into(),
             bytes: store.size_bytes,
@@ -131,7 +131,7 @@ async fn status(api: Api, request: ShowStatus) -> Reply<StatusJson> {
         shard: node.shard.as_ref().map_or(0, |shard| shard.number()),
         database_awaited_since: awaited.and_then(Time::unless_never),
         gateway: api.state::<GatewayUrl>().0.get().cloned(),
-        demo: extension_of(&api).is_demo(),
+        demo: process_of(&api).is_demo(),
         last_problem,
     })
 }
@@ -250,9 +250,11 @@ async fn lock(api: Api, _: Lock) -> Reply<VaultJson> {
         node.lock().await?;
         api.state::<LastViews>().clear();
         api.state::<Previews>().clear();
-        allod_handlers::books::wipe(&api).await;
-        allod_shop::customers::indexing::wipe(&api).await;
-        extension_of(&api).clear_personal_data(&api).await;
+        allod_handlers::index::wipe(&api).await;
+        for wipe in api.hooks(|logic| logic.wipe) {
+            wipe(&api).await;
+        }
+        process_of(&api).clear_personal_data(&api).await;
         Ok(())
     });
     locking.await?;
@@ -301,11 +303,9 @@ async fn unlock(
 
 /// Wakes the features that rest while the node is locked or retired.
 pub(super) fn wake_features(api: &Api) {
-    extension_of(api).wake(api);
-    allod_daemon::daily_backups::schedule::wake(api);
-    allod_handlers::files::wake_cleanup(api);
-    allod_shop::customers::indexing::wake(api);
-    tokio::spawn(allod_handlers::books::warm_up(api.clone()));
+    for wake in api.hooks(|logic| logic.wake) {
+        wake(api);
+    }
 }
 
 /// Changes the vault's passphrase, or removes it if the request has no new one. If the page keeps
@@ -319,15 +319,15 @@ async fn passphrase(api: Api, request: ChangePassphrase) -> Reply<ProtectionJson
         VaultProtection::None
     };
 
-    let extension = Arc::clone(extension_of(&api));
+    let keyring = Arc::clone(process_of(&api));
     api.node()
         .run_to_completion(|node| async move {
             node.change_passphrase(old, new.clone()).await?;
-            if extension.uses_keyring() {
+            if keyring.uses_keyring() {
                 // While an assistant is connected, the passphrase is not stored: an assistant could
                 // have turned the keyring on in `page.toml` itself.
                 let stored = if node.gate.is_closed() { None } else { new };
-                extension.set_keyring(stored).await;
+                keyring.set_keyring(stored).await;
             }
             Ok(())
         })
@@ -344,7 +344,7 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     let defences =
         allod_runtime::computer::blocking(|| Ok(allod_data_folder::doctor::examine_defences()));
     checks.extend(defences.await?);
-    if extension_of(&api).is_replaced() {
+    if process_of(&api).is_replaced() {
         checks.push(Check::problem("node", "status-replaced"));
     }
     let is_locked = !api.node().gate.is_unlocked.load(Ordering::Relaxed);
@@ -353,19 +353,10 @@ async fn examine(api: Api, _: RunDoctor) -> Reply<DoctorJson> {
     }
 
     if api.node().lease.confirm().is_ok() {
-        checks.extend(allod_shop::mirror::routes::check_mirror(&api).await);
-        if api.is_company() {
-            // The checks above have already named a lock or an unreadable store.
-            let company_checks = allod_shop::checks::run_checks(&api).await;
-            checks.extend(company_checks.unwrap_or_default());
-            checks.extend(allod_shop::sign_test::check_for_doctor(&api).await);
-            checks.extend(allod_shop::checkout::check_checkout(&api).await);
-        } else {
-            checks.extend(allod_daemon::daily_backups::routes::check_backups(&api).await);
+        for examine in api.hooks(|logic| logic.examine) {
+            checks.extend(examine(&api).await);
         }
-
         checks.extend(super::limits::check_limits(&api).await);
-        checks.extend(allod_shop::review::check_review(&api).await);
     }
     Ok(report(checks))
 }

@@ -11,8 +11,6 @@ use allod_protocol::step::command;
 use allod_runtime::{doctor::Check, failure::Failure};
 use allod_search::Index;
 
-use super::extension::extension_of;
-
 /// The route that lists the limits that were reached.
 pub fn routes() -> Routes {
     routes!("node", [limits_reached])
@@ -35,8 +33,10 @@ async fn collect_reached_limits(api: &Api) -> Result<Vec<LimitJson>, Failure> {
         add(LimitKind::Relay, relay.to_string());
     }
 
-    for limit in extension_of(api).reached_limits(api) {
-        add(limit, String::new());
+    for reached in api.hooks(|logic| logic.reached_limit) {
+        if let Some(limit) = reached(api) {
+            add(limit, String::new());
+        }
     }
     if index::peek(api, Index::is_over_budget) == Some(true) {
         add(LimitKind::Search, String::new());

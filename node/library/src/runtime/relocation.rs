@@ -23,7 +23,7 @@ use axum::{
 use futures::stream;
 use tokio::{fs::File, io::AsyncReadExt};
 
-use super::{extension::extension_of, lifecycle};
+use super::{lifecycle, process::process_of};
 
 /// How much of the file is read and sent at once.
 const PIECE_BYTES: usize = 64 * 1024;
@@ -69,9 +69,9 @@ impl Device for Computer {
 
     fn erase<'a>(&self, api: &'a Api) -> BoxFuture<'a, Reply<()>> {
         Box::pin(async {
-            let extension = extension_of(api);
-            if extension.uses_keyring() {
-                extension.set_keyring(None).await;
+            let process = process_of(api);
+            if process.uses_keyring() {
+                process.set_keyring(None).await;
             }
 
             let shutdown = &api.node().shutdown;

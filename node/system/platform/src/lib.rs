@@ -40,6 +40,7 @@
 pub mod bucket;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod caller;
+pub mod counting_file;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod defences;
 #[cfg(all(feature = "desktop", not(target_arch = "wasm32")))]

@@ -12,11 +12,14 @@
 
 pub mod account;
 pub mod address;
+pub mod answers;
 pub mod iban;
 pub mod json;
 pub mod lang;
 pub mod look_alike;
+pub mod mail_folder;
 pub mod names;
+pub mod rhythm;
 pub mod row;
 pub mod sender_names;
 pub mod subfields;

@@ -130,6 +130,29 @@ pub fn slug(name: &str) -> Option<String> {
     (!slug.is_empty()).then(|| slug.to_owned())
 }
 
+/// Normalises a text to lowercase, without accents, and with one space between its words.
+#[must_use]
+pub fn key(name: &str) -> String {
+    let unaccented: String = match name.is_ascii() {
+        true => name.to_ascii_lowercase(),
+        false => name
+            .to_lowercase()
+            .nfd()
+            .filter(|letter| !is_combining_mark(*letter))
+            .collect(),
+    };
+
+    if unaccented.chars().all(char::is_alphanumeric) {
+        return unaccented;
+    }
+
+    unaccented
+        .split(|letter: char| !letter.is_alphanumeric())
+        .filter(|word| !word.is_empty())
+        .collect::<Vec<_>>()
+        .join(" ")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -14,7 +14,7 @@ use allod_text::address::Address;
 use clap::Args;
 
 use crate::{
-    grants,
+    grants, passing_on,
     terminal::{
         CliError, CliResult, Consent, Session,
         row::{print_table, tabulate},
@@ -44,10 +44,7 @@ pub async fn addresses(session: &Session, args: AddressesArgs) -> CliResult {
             let address = find_line(&session.call(request).await?, record)?;
             let loan = choose_loan(session, peer, args.loan.as_deref()).await?;
             if args.consent.has_human_reader() {
-                eprint_lines(crate::recipients::describe_for_new_loan(
-                    peer,
-                    &loan.recipients,
-                ));
+                eprint_lines(passing_on::describe_for_new_loan(peer, &loan.recipients));
             }
 
             let purpose = purpose_name(&loan.purpose);

@@ -10,7 +10,7 @@ use allod_api::{
     ShowAsk, ShowPeer, TermsChoiceJson, Text, WithdrawAsk, Word, value_text,
 };
 use allod_messages::{
-    fields::{address_around, as_strs},
+    fields::{address_around, as_strs, filled_in_at, is_column, is_only_for},
     for_shell, plain,
     terms::mode_id,
 };
@@ -29,12 +29,12 @@ use itertools::Itertools;
 use crate::{
     addresses,
     assistants::describe_destination,
-    grants,
+    grants, passing_on,
     peers::descriptions,
     rules::warn_of_flags,
     terminal::{
-        CliError, CliResult, Consent, PagingArgs, Row, Session, Table,
-        arguments::UntilArg,
+        CliError, CliResult, Consent, Row, Session, Table,
+        arguments::{InOutArgs, UntilArg},
         formatting::{
             self, format_end_time, format_value_to_share, is_computed_answer, parse_purpose,
             safe_text, short_id,
@@ -165,19 +165,9 @@ fn format_selectors(ask: &AskJson) -> String {
     labels.join(", ")
 }
 
-#[derive(Args)]
-pub struct ListArgs {
-    #[arg(long = "in", conflicts_with = "outgoing")]
-    incoming: bool,
-    #[arg(long = "out")]
-    outgoing: bool,
-    #[command(flatten)]
-    page: PagingArgs,
-}
-
 #[derive(Subcommand)]
 pub enum AsksAction {
-    List(ListArgs),
+    List(InOutArgs),
     Show { ask: String },
     Withdraw { ask: String },
 }
@@ -194,14 +184,8 @@ pub async fn asks(session: &Session, action: AsksAction) -> CliResult {
     }
 }
 
-async fn list(session: &Session, args: ListArgs) -> CliResult {
-    let direction = if args.incoming {
-        Some(AskWay::In)
-    } else if args.outgoing {
-        Some(AskWay::Out)
-    } else {
-        None
-    };
+async fn list(session: &Session, args: InOutArgs) -> CliResult {
+    let direction = args.direction(AskWay::In, AskWay::Out);
     session
         .paged_listing(ListAsks::new().direction(direction), &args.page)
         .print("no-asks", summary_row)
@@ -226,7 +210,7 @@ fn detail_row(ask: &AskJson) -> Row {
         "column-direction" => translate_word(&ask.direction, direction_id),
         "column-selectors" => format_selectors(ask),
         "column-purpose" => purpose_name(&ask.purpose),
-        "recipients-column" => crate::recipients::join_names(&ask.recipients),
+        "recipients-column" => passing_on::join_names(&ask.recipients),
         "column-reason" => ask.reason,
         "column-benefit" => ask.benefit,
         "column-mode" => translate_word(&ask.mode, mode_id),
@@ -267,7 +251,7 @@ async fn show_ask(session: &Session, id: &str) -> CliResult {
         &ask.peer,
         detail.under.as_ref(),
     ))?;
-    print_lines(crate::recipients::describe_for_ask(ask))?;
+    print_lines(passing_on::describe_for_ask(ask))?;
     warn_of_flags(&detail.flags);
     descriptions::warn_of_namesake(detail.namesake.as_ref());
 
@@ -373,7 +357,7 @@ fn is_open_and_incoming(ask: &AskJson) -> bool {
 /// Whether the selector names one field. A field can be lent only if it has a value, but a column
 /// can be lent while empty.
 fn is_field(selector: &str) -> bool {
-    !allod_messages::fields::is_column(selector)
+    !is_column(selector)
 }
 
 /// Returns the selector under which a value would be lent.
@@ -473,7 +457,7 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
     let peer = safe_text(&detail.ask.peer);
     let mut identity = None;
     if !consent.yes {
-        let peer_details = session.call(ShowPeer::new(&peer)).await?;
+        let peer_details = session.load_peer(&peer).await?;
         descriptions::require_can_receive_grant(&peer_details)?;
         consent.require_obtainable()?;
         identity = Some(descriptions::describe_identity(&peer_details));
@@ -495,7 +479,7 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
     }
 
     if consent.has_human_reader() {
-        eprint_lines(crate::recipients::describe_for_ask(&detail.ask));
+        eprint_lines(passing_on::describe_for_ask(&detail.ask));
         warn_of_flags(&detail.flags);
         descriptions::warn_of_namesake(detail.namesake.as_ref());
     }
@@ -533,6 +517,12 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
     addresses::explain_missing_lines(session, &ask, args.address.as_deref(), &missing).await?;
     require_values(session, &ask, &chosen, &unset).await?;
 
+    let end = until.or(ask.until.timestamp());
+    let mode = args
+        .mode
+        .as_deref()
+        .map_or_else(|| ask.mode.clone(), Word::parse);
+
     if consent.has_human_reader() {
         let is_chosen = |selector: &str| chosen.iter().any(|chosen| chosen == selector);
         values.retain(|value| is_chosen(selector_of(value)));
@@ -541,11 +531,6 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
             values.extend(unset.map(|selector| placeholder_field(selector)));
         }
 
-        let end = until.or(ask.until.timestamp());
-        let mode = match &args.mode {
-            Some(typed) => &Word::parse(typed),
-            None => &ask.mode,
-        };
         let identity = match identity {
             Some(identity) => identity,
             None => descriptions::fetch_identity_description(session, &peer).await,
@@ -554,7 +539,7 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
             name: &peer,
             identity: &identity,
         };
-        grants::preview_grant(recipient, &values, &ask.purpose, end, mode, consent)?;
+        grants::preview_grant(recipient, &values, &ask.purpose, end, &mode, consent)?;
         if let Some(proposed_s) = ask.lease_s
             && lease_s.is_none()
             && ask.order.is_none()
@@ -568,12 +553,8 @@ pub async fn answer(session: &Session, args: AnswerArgs) -> CliResult {
         }
     }
 
-    let mode = args
-        .mode
-        .as_deref()
-        .map_or_else(|| ask.mode.clone(), Word::parse);
     let older = ListOlderLoans::new(&ask.peer, &chosen, &ask.purpose)
-        .until(until.or(ask.until.timestamp()))
+        .until(end)
         .mode(mode)
         .address(args.address.as_deref());
     let ending = grants::older::offer_to_end(session, older, consent).await?;
@@ -654,9 +635,9 @@ async fn require_values(
     }
 
     // A value that exists for one peer only is set at a path with that peer's id.
-    let path = if allod_messages::fields::is_only_for(first) {
+    let path = if is_only_for(first) {
         let peer = session.call(ShowPeer::new(safe_text(&ask.peer))).await?;
-        allod_messages::fields::filled_in_at(first, &peer.id)
+        filled_in_at(first, &peer.id)
     } else {
         first.to_owned()
     };
@@ -831,7 +812,7 @@ async fn answer_assistant(
     let now = time_text::now();
     let consent = args.consent;
 
-    let default_end = now.after(Duration::from_secs(60 * agent.default_minutes));
+    let default_end = now.after(Duration::from_mins(agent.default_minutes));
     let end = until.unwrap_or(default_end);
     if end > now.after(AGENT_GRANT_DURATION_MAX) {
         return Err(Refusal::AgentTerms {

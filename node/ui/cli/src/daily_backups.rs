@@ -11,6 +11,7 @@ use clap::Subcommand;
 
 use crate::{
     files::absolute_path,
+    relay_server::parse_relay_url,
     terminal::{
         CliResult, Consent, Session,
         row::print_table,
@@ -111,7 +112,7 @@ fn print_backups(backups: &BackupsJson) -> CliResult {
 }
 
 async fn enable_relay_backup(session: &Session, url: &str, consent: Consent) -> CliResult {
-    let relay = crate::relay_server::parse_relay_url(url)?;
+    let relay = parse_relay_url(url)?;
     let consent = consent.require_node_and_obtainable(session).await?;
     if consent.has_human_reader() {
         eprint_message(msg!("relay-backup-who", host = relay.host()));

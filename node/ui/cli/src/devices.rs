@@ -12,6 +12,7 @@ use clap::Subcommand;
 
 use crate::{
     pairing::link_device,
+    relay_server::parse_relay_url,
     terminal::{
         CliError, CliResult, Consent, Session,
         arguments::PagingArgs,
@@ -80,7 +81,7 @@ async fn end_lost_loans(
     let mut text = prompt::read_recovery_phrase(sheet.as_deref()).await?;
     if let Some(relay) = relay {
         text.push(' ');
-        text.push_str(crate::relay_server::parse_relay_url(&relay)?.as_str());
+        text.push_str(parse_relay_url(&relay)?.as_str());
     }
 
     let revocation = session

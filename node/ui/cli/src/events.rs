@@ -3,7 +3,7 @@
 
 use allod_api::{EventJson, EventKind};
 use allod_client::Event;
-use allod_messages::Facts;
+use allod_messages::{Facts, event_id, event_names};
 use allod_protocol::model::refusal::Code;
 use clap::Args;
 use serde_json::Value;
@@ -64,7 +64,7 @@ pub async fn watch(session: &Session, args: WatchArgs) -> CliResult {
 /// Parses the value of `--until`.
 fn parse_kind(word: &str) -> Result<EventKind, CliError> {
     word.parse().map_err(|_| {
-        let events = allod_messages::event_names().join(", ");
+        let events = event_names().join(", ");
         CliError::usage(msg!("cli-unknown-event", event = word, events))
     })
 }
@@ -72,7 +72,7 @@ fn parse_kind(word: &str) -> Result<EventKind, CliError> {
 /// Formats an event as a sentence, which may use any member of the JSON object `members`.
 fn describe_event(event: &EventJson, mut members: Value) -> String {
     let name = safe_text(&event.event.to_string());
-    let id = allod_messages::event_id(&name);
+    let id = event_id(&name);
     let selectors = event.selectors.join(", ");
     members["selectors"] = selectors.as_str().into();
     members["fields"] = event.fields.join(", ").into();

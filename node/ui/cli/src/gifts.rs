@@ -1,6 +1,6 @@
 //! The `data gift` command, which lists gifts, and accepts or refuses them.
 
-use allod_api::{AcceptGift, GiftJson, ListGifts, RefuseGift, ShowGift, ShowPeer};
+use allod_api::{AcceptGift, GiftJson, ListGifts, RefuseGift, ShowGift};
 use allod_messages::{Message, for_shell};
 use allod_protocol::step::command::Delivery;
 use clap::Subcommand;
@@ -83,7 +83,7 @@ pub fn gift_row(gift: &GiftJson) -> Row {
 async fn accept(session: &Session, peer: &str, kind: &str, consent: Consent) -> CliResult {
     let gift = session.call(ShowGift::new(peer, kind)).await?;
     if consent.will_prompt() {
-        let giver = session.call(ShowPeer::new(&gift.id)).await?;
+        let giver = session.load_peer(&gift.id).await?;
         eprint_line(&format!(
             "{} {}",
             translate(gift_message("gifts-came", &gift)),

@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use allod_api::{
     CopyAccess, DeliveryJson, EntryName, FieldJson, GrantDetailJson, GrantDirection, GrantJson,
     GrantedJson, Lend, ListGrants, ListOlderLoans, ListUses, OptionalWord, PreviewGrant,
-    RevokedJson, ShowGrant, ShowPeer, UsedJson, Word, placeholder_id,
+    RevokedGrantJson, RevokedJson, ShowGrant, UsedJson, Word, placeholder_id,
 };
 use allod_messages::{Facts, delivery::Progress, fields::sources_of, for_shell, terms::mode_id};
 use allod_protocol::{
@@ -23,7 +23,7 @@ use allod_text::time_text;
 use clap::Args;
 
 use crate::{
-    log,
+    log, passing_on,
     peers::descriptions,
     terminal::{
         CliResult, Consent, PagingArgs, Row, Session, Table,
@@ -34,8 +34,9 @@ use crate::{
         },
         row::{print_table, tabulate},
         screen::{
-            eprint_line, format_local_time, is_json, print, print_message, print_next_page_hint,
-            print_properties, purpose_name, render_table, show_table, translate, translate_word,
+            eprint_line, format_local_time, is_json, print, print_lines, print_message,
+            print_next_page_hint, print_properties, purpose_name, render_table, show_table,
+            translate, translate_word,
         },
     },
 };
@@ -90,7 +91,7 @@ pub async fn grant(session: &Session, args: GrantArgs) -> CliResult {
         }
 
         // An unknown peer is refused before the values are shown.
-        let peer = session.call(ShowPeer::new(&args.peer)).await?;
+        let peer = session.load_peer(&args.peer).await?;
         descriptions::require_can_receive_grant(&peer)?;
         let recipient = PreviewedHolder {
             name: &args.peer,
@@ -293,6 +294,20 @@ pub fn summary_row(grant: &GrantJson) -> Row {
 
 /// A grant's row with the details that `loans access` shows.
 fn detail_row(grant: &GrantJson) -> Row {
+    let mut row = subject_row(grant);
+    row.extend(row! {
+        "column-until" => format_end_time(&grant.until),
+        "column-state" => describe_state(grant),
+        "column-purge" => purge_label(grant),
+        "recipients-column" => passing_on::join_names(&grant.recipients),
+        "column-last-delivery" => grant.last_delivery,
+        "column-last-use" => grant.last_use,
+    });
+    row
+}
+
+/// The columns that say who lends what to whom, and why.
+fn subject_row(grant: &GrantJson) -> Row {
     row! {
         "column-grant" => short_id(&grant.grant),
         "column-peer" => grant.peer,
@@ -302,12 +317,6 @@ fn detail_row(grant: &GrantJson) -> Row {
         "column-purpose" => purpose_name(&grant.purpose),
         "loan-column-parcel" => orders::parcel_code(grant),
         "loan-column-order" => orders::order_number(grant),
-        "column-until" => format_end_time(&grant.until),
-        "column-state" => describe_state(grant),
-        "column-purge" => purge_label(grant),
-        "recipients-column" => crate::recipients::join_names(&grant.recipients),
-        "column-last-delivery" => grant.last_delivery,
-        "column-last-use" => grant.last_use,
     }
 }
 
@@ -436,10 +445,6 @@ pub struct ShowArgs {
     grant: String,
 }
 
-pub async fn show(session: &Session, args: ShowArgs) -> CliResult {
-    show_grant(session, &args.grant).await
-}
-
 pub async fn grants(session: &Session, args: GrantsArgs) -> CliResult {
     let direction = if args.given {
         Some(GrantDirection::Given)
@@ -456,12 +461,14 @@ pub async fn grants(session: &Session, args: GrantsArgs) -> CliResult {
 }
 
 /// Prints a grant with its recipients, its latest log entries and its reports of use.
-async fn show_grant(session: &Session, id: &str) -> CliResult {
+pub async fn show(session: &Session, args: ShowArgs) -> CliResult {
     let GrantDetailJson {
         grant,
         entries,
         used,
-    } = session.call_or_print_json(ShowGrant::new(id)).await?;
+    } = session
+        .call_or_print_json(ShowGrant::new(&args.grant))
+        .await?;
     let lease_label = if grant.is_held() {
         "column-readable"
     } else {
@@ -474,15 +481,8 @@ async fn show_grant(session: &Session, id: &str) -> CliResult {
     };
     let is_stored = used.iter().any(|report| report.kept);
 
-    print_properties(&row! {
-        "column-grant" => short_id(&grant.grant),
-        "column-peer" => grant.peer,
-        "column-direction" => describe_direction(&grant),
-        "column-selectors" => orders::sources(&grant, &grant.selectors),
-        "column-taken-back" => orders::sources(&grant, &grant.taken_back),
-        "column-purpose" => purpose_name(&grant.purpose),
-        "loan-column-parcel" => orders::parcel_code(&grant),
-        "loan-column-order" => orders::order_number(&grant),
+    let mut properties = subject_row(&grant);
+    properties.extend(row! {
         "column-mode" => translate_word(&grant.mode, mode_id),
         "column-from" => grant.from,
         "column-until" => format_end_time(&grant.until),
@@ -494,12 +494,14 @@ async fn show_grant(session: &Session, id: &str) -> CliResult {
         "column-last-use" => grant.last_use,
         "column-uses" => describe_uses(&grant.direction, grant.uses, is_stored),
         "column-agreement" => grant.agreement,
-    })?;
+    });
+    print_properties(&properties)?;
 
     if !grant.is_held() {
-        for line in crate::recipients::describe_for_grant(&grant.peer, grant.other_companies()) {
-            print(&line)?;
-        }
+        print_lines(passing_on::describe_for_grant(
+            &grant.peer,
+            grant.other_companies(),
+        ))?;
         orders::print_order(&grant)?;
     }
     if !entries.is_empty() {
@@ -643,8 +645,7 @@ pub fn print_revocation_status(
         return Ok(());
     }
 
-    let is_copy =
-        |grant: &allod_api::RevokedGrantJson| grant.mode.known().is_some_and(Mode::is_leased);
+    let is_copy = |grant: &RevokedGrantJson| grant.mode.known().is_some_and(Mode::is_leased);
     if !until.is_empty() {
         print_message(msg!("revoke-readable", peer = &status.peer, until))?;
     } else if revoked.is_some_and(|answer| answer.revoked.iter().any(is_copy)) {

@@ -10,6 +10,7 @@ use std::collections::{BTreeSet, HashSet};
 use allod_api::{
     EntryDirection, EntryJson, Items, LineJson, ReadLog, Request, VerifiedJson, VerifyLogs,
 };
+use allod_client::IMPORT_DEADLINE;
 use allod_messages::{Facts, Lang};
 use allod_protocol::{model::refusal::Code, step::command::VerifiedView};
 use clap::Args;
@@ -184,7 +185,7 @@ fn print_entry_line(entry: &EntryJson) -> CliResult {
 async fn verify(session: &Session, peer: Option<&str>) -> CliResult {
     // A large company has a million signatures to check.
     let json = session
-        .call_raw_within(VerifyLogs::new().peer(peer), allod_client::IMPORT_DEADLINE)
+        .call_raw_within(VerifyLogs::new().peer(peer), IMPORT_DEADLINE)
         .await?;
     let answer: VerifiedJson = response::parse(&json)?;
 

@@ -1,7 +1,7 @@
 //! Creating, running, locking and checking the node itself.
 
 pub mod open;
-pub(crate) mod start;
+pub mod start;
 pub(crate) mod stop;
 
 use std::{
@@ -15,8 +15,9 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_data_folder::{
-    InitOptions,
+    InitOptions, Initialised,
     doctor::{check_synced, examine_defences, examine_offline},
+    init::require_available,
     revocation_mark,
 };
 use allod_messages::{Facts, Message, doctor::report};
@@ -25,13 +26,14 @@ use allod_protocol::{model::refusal::Code, step::command::NodeKind};
 use allod_runtime::{computer::blocking, own_name::derive_node_name};
 use allod_store::postgres::PostgresStore;
 use allod_text::time_text;
-use clap::{Args, Subcommand, ValueEnum};
+use clap::{Args, ValueEnum};
 use itertools::Itertools;
 use serde::Serialize;
 use serde_json::Value;
 
 use crate::{
-    peers::descriptions,
+    peers::{descriptions, peer_row},
+    reach::print_outside_status,
     terminal::{
         CliError, CliResult, ExplainError, Row, Session,
         arguments::{NewPassphraseArgs, NoArgs},
@@ -74,7 +76,7 @@ pub enum KindArg {
 pub async fn init(session: &Session, args: InitArgs) -> CliResult {
     let home = session.home.display().to_string();
     // This is checked before the passphrase prompt.
-    allod_data_folder::init::require_available(&session.home)?;
+    require_available(&session.home)?;
 
     let kind = if args.kind == KindArg::Company {
         NodeKind::Company
@@ -139,7 +141,7 @@ struct NewHomeJson<'a> {
 }
 
 fn print_new_home(
-    created: &allod_data_folder::Initialised,
+    created: &Initialised,
     kind: KindArg,
     home: &str,
     phrase_intro: &str,
@@ -201,24 +203,6 @@ pub struct RunArgs {
     pub check: bool,
 }
 
-#[derive(Args)]
-pub struct DemoArgs {
-    #[arg(long)]
-    pub keep: bool,
-    #[command(subcommand)]
-    pub action: Option<DemoAction>,
-}
-
-#[derive(Subcommand)]
-pub enum DemoAction {
-    Customer {
-        invitation: String,
-    },
-    /// What `demo` starts to run its nodes.
-    #[command(hide = true)]
-    Host,
-}
-
 pub async fn status(session: &Session, _: NoArgs) -> CliResult {
     let status = session.call_or_print_json(ShowStatus::new()).await?;
     print_status_summary(&status)?;
@@ -270,7 +254,7 @@ fn print_status_summary(status: &StatusJson) -> CliResult {
         print_message(msg!("status-problem", problem))?;
     }
 
-    crate::reach::print_outside_status(status.outside.as_ref(), status.reach != NodeReach::None)
+    print_outside_status(status.outside.as_ref(), status.reach != NodeReach::None)
 }
 
 /// What to say if the node is not the program that is installed, or not the one of this command.
@@ -364,7 +348,7 @@ async fn print_first_peers(session: &Session) -> CliResult {
     let peers = response::parse_items(&answer)?;
 
     print("")?;
-    print_table(peers.iter().take(PEERS_SHOWN), crate::peers::peer_row)
+    print_table(peers.iter().take(PEERS_SHOWN), peer_row)
 }
 
 pub async fn lock(session: &Session, _: NoArgs) -> CliResult {
@@ -482,7 +466,7 @@ fn is_damage(check: &CheckJson) -> bool {
 }
 
 /// Prints a check's name, whether it passed, what was found, and what to do.
-pub(crate) fn print_check(check: &CheckJson) -> CliResult {
+pub fn print_check(check: &CheckJson) -> CliResult {
     let (detail, hint) = if has_message(&check.id) {
         translate_with_hint(msg!(check.id, ..Facts::from_map(&check.facts)))
     } else {

@@ -2,7 +2,7 @@
 
 mod check_in;
 mod order;
-pub(crate) mod qr_output;
+pub mod qr_output;
 
 use std::{
     io::{self, Read},
@@ -13,11 +13,10 @@ use allod_api::{
     AcceptInvitation, CancelInvitations, ConfirmPairing, ConfirmRequest, InvitationState, Invite,
     InvitedJson, LetOthersReach, ListInvitations, ListPeers, MovedJson, NodeReach, OrText,
     PAIRING_DEADLINE, PairingJson, PairingState, PlannedAskJson, RELAYS_NOT_AGREED, ReportMove,
-    Request, ShowPairing, ShowPeer, ShowStatus, Text, Time, Word, invitation_relays, to_texts,
+    Request, ShowPairing, ShowStatus, Text, Time, Word, invitation_relays, to_texts,
 };
 use allod_crypto::limits::INVITATION_SEARCHED_MAX_BYTES;
-use allod_formats::qr;
-use allod_messages::{Lang, connect::unchecked_relay};
+use allod_messages::connect::unchecked_relay;
 use allod_platform::{file::display_path, shell::quoted};
 use allod_protocol::{
     model::{
@@ -64,6 +63,9 @@ pub struct PairArgs {
     image: Option<PathBuf>,
     #[command(flatten)]
     consent: Consent,
+    /// Whether the other side is one of the person's own devices.
+    #[arg(skip)]
+    is_device: bool,
 }
 
 /// Accepts the invitation that is given, or else shows one.
@@ -72,10 +74,12 @@ pub async fn pair(session: &Session, args: PairArgs) -> CliResult {
         text,
         image,
         consent,
+        is_device,
     } = args;
     if text.is_empty() && image.is_none() {
         let args = InviteArgs {
             consent,
+            is_device,
             ..InviteArgs::default()
         };
         invite(session, args).await
@@ -84,6 +88,7 @@ pub async fn pair(session: &Session, args: PairArgs) -> CliResult {
             text,
             image,
             consent,
+            is_device,
             ..AcceptArgs::default()
         };
         accept(session, args).await
@@ -248,22 +253,13 @@ pub async fn invite(session: &Session, args: InviteArgs) -> CliResult {
 
 /// Links another device: shows a code, or takes the one that it shows.
 pub async fn link_device(session: &Session, text: Vec<String>, consent: Consent) -> CliResult {
-    if text.is_empty() {
-        let args = InviteArgs {
-            consent,
-            is_device: true,
-            ..InviteArgs::default()
-        };
-        invite(session, args).await
-    } else {
-        let args = AcceptArgs {
-            text,
-            consent,
-            is_device: true,
-            ..AcceptArgs::default()
-        };
-        accept(session, args).await
-    }
+    let args = PairArgs {
+        text,
+        image: None,
+        consent,
+        is_device: true,
+    };
+    pair(session, args).await
 }
 
 /// How to pair when this computer can't be reached.
@@ -547,7 +543,7 @@ async fn reconnect_moved_peer(
     consent: Consent,
 ) -> CliResult {
     let addresses = parse_scanned(text)?.addresses();
-    let peer = session.call(ShowPeer::new(name)).await?;
+    let peer = session.load_peer(name).await?;
     let facts = facts!(peer = &peer.peer, addresses = addresses.join(", "));
     if consent.will_prompt() {
         eprint_message(msg!("moved-how", ..facts));
@@ -613,7 +609,7 @@ async fn scan_invitation_picture(path: &Path) -> CliResult<String> {
     };
     reading.await.at_path(path)?;
 
-    let scanned = spawn_blocking(move || qr::scan(&bytes))
+    let scanned = spawn_blocking(move || allod_qr::scan(&bytes))
         .await
         .map_err(CliError::internal)?;
 
@@ -781,11 +777,7 @@ async fn describe_peer(session: &Session, id: &str, pairing: &PairingJson) -> St
 
 fn print_comparison_words(pairing: &PairingJson, consent: Consent) -> CliResult {
     let emoji = pairing.emoji.iter().map(|symbol| {
-        let name = if lang() == Lang::French {
-            &symbol.name_fr
-        } else {
-            &symbol.name
-        };
+        let name = lang().pick(&symbol.name, &symbol.name_fr);
         format!("{name} {}", safe_text(&symbol.emoji))
     });
     let words = join_numbered(pairing.words.iter().map(safe_text));

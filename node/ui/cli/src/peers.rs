@@ -1,6 +1,6 @@
 //! Listing, renaming and syncing paired peers, and showing their state.
 
-pub(crate) mod descriptions;
+pub mod descriptions;
 pub(crate) mod doubts;
 
 use allod_api::{
@@ -83,7 +83,7 @@ async fn set_customer_number(
     consent: Consent,
 ) -> CliResult {
     // Anybody can scan a counter code, so her receipt confirms who this customer is.
-    let peer = session.call(ShowPeer::new(name)).await?;
+    let peer = session.load_peer(name).await?;
     if peer.by_code && number.is_some() {
         let question = match peer.number.filter(|_| peer.words.is_empty()) {
             Some(number) => msg!(

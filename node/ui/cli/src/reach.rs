@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use allod_api::{OutsideJson, ReachJson, SetReach};
+use allod_messages::reach::host_and_port;
 use clap::{Args, Subcommand};
 
 use crate::terminal::{
@@ -39,7 +40,7 @@ pub async fn reach(session: &Session, args: ReachArgs) -> CliResult {
     let answer: ReachJson =
         parse_or_print_json(&session.call_raw_within(request, ROUTER_TIMEOUT).await?)?;
 
-    match allod_messages::reach::host_and_port(&answer.announce) {
+    match host_and_port(&answer.announce) {
         Some(address) => print_message(msg!("reach-chosen", address))?,
         None => print_message("reach-stopped")?,
     }

@@ -3,4 +3,5 @@
 pub mod get;
 pub mod me;
 pub mod remove;
+pub mod search;
 pub mod set;

@@ -2,8 +2,7 @@
 //! which ends one.
 
 use allod_api::{
-    AcceptBackup, DeclineBackup, ForgetPeer, MaybeTime, PreviewGrant, ResumePeer, ShowPeer,
-    ShowUseTotals,
+    AcceptBackup, DeclineBackup, ForgetPeer, MaybeTime, PreviewGrant, ResumePeer, ShowUseTotals,
 };
 use allod_protocol::{
     model::refusal::Refusal,
@@ -16,8 +15,11 @@ use crate::{
         self,
         revoke::{fetch_open_grants, preview_ending_grants},
     },
-    peers::descriptions::print_why_unsent,
-    peers::{descriptions, doubts},
+    passing_on,
+    peers::{
+        descriptions::{self, print_why_unsent},
+        doubts,
+    },
     terminal::{
         CliResult, Consent, Session,
         formatting::print_with_hint,
@@ -110,7 +112,7 @@ async fn accept_backup(session: &Session, args: &ResumeArgs) -> CliResult {
     let words = args.words.clone().unwrap_or_default();
     let mut shown = String::new();
     if !args.consent.yes {
-        let details = session.call(ShowPeer::new(peer)).await?;
+        let details = session.load_peer(peer).await?;
         let Some(claim) = details.open_claim() else {
             return Err(Refusal::NoBackupWaits { peer: peer.clone() }.into());
         };
@@ -159,10 +161,7 @@ pub async fn forget(session: &Session, args: ForgetArgs) -> CliResult {
 
     let revoked = answer.revoked.len();
     print_message(msg!("forget-done", count = revoked, peer))?;
-    print_lines(crate::recipients::describe_for_grant(
-        peer,
-        &answer.recipients,
-    ))?;
+    print_lines(passing_on::describe_for_grant(peer, &answer.recipients))?;
 
     let status = answer.deliveries.first();
     if revoked == 0 && status.is_some_and(|status| status.state == Delivery::Delivered) {
@@ -178,7 +177,7 @@ pub async fn forget(session: &Session, args: ForgetArgs) -> CliResult {
         && status.state == Delivery::Relayed
     {
         // The relationship has ended, so a failure to learn the day must not fail the command.
-        let details = session.call(ShowPeer::new(&status.peer)).await.ok();
+        let details = session.load_peer(&status.peer).await.ok();
         let undelivered = details.and_then(|details| details.undelivered);
         let until = undelivered
             .map(|revocation| format_local_time(&revocation.readable_until))

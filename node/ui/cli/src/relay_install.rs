@@ -34,7 +34,7 @@ use crate::terminal::{
 };
 
 /// An order gives up after less than this.
-const CERTIFICATE_WAIT: Duration = Duration::from_secs(240);
+const CERTIFICATE_WAIT: Duration = Duration::from_mins(4);
 const LOOK_PAUSE: Duration = Duration::from_millis(250);
 const TEST_TIMEOUT: Duration = Duration::from_secs(15);
 const ANSWER_MAX_BYTES: u64 = 64 * 1_024;

@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use allod_api::{
-    AddRelay, FollowRelays, GrantDirection, ListCodes, ListGrants, ListLostMailboxes, ListPeers,
-    ListRelays, LostMailboxJson, RelayJson, RemoveRelay, ShowPeer, Text,
+    AddRelay, CodeJson, FollowRelays, GrantDirection, ListCodes, ListGrants, ListLostMailboxes,
+    ListPeers, ListRelays, LostMailboxJson, RelayJson, RemoveRelay, Text,
 };
 use allod_messages::{publisher::Proposals, relays};
 use allod_platform::file::others_can_read;
@@ -13,12 +13,11 @@ use clap::{Args, Subcommand};
 use itertools::Itertools;
 
 use crate::{
-    mail::read_secret_file,
     relay_server::{self, OperatorCommand, parse_relay_url},
     terminal::{
         CliError, CliResult, Consent, PagingArgs, Row, Session,
-        formatting::print_with_hint,
-        prompt,
+        formatting::{print_with_hint, short_id},
+        prompt::{self, read_secret_file},
         row::print_table,
         screen::{eprint_unless_json, is_json, print_message, print_next_page_hint, translate},
     },
@@ -132,7 +131,7 @@ async fn log_in(session: &Session, relay: &str, file: Option<&Path>) -> CliResul
 
 /// Starts to use the relays that a peer uses, after a confirmation.
 async fn follow(session: &Session, peer: &str, consent: Consent) -> CliResult {
-    let mut relays = session.call(ShowPeer::new(peer)).await?.other_relays;
+    let mut relays = session.load_peer(peer).await?.other_relays;
     if relays.is_empty() {
         return Err(CliError::failed(
             Code::NotFound,
@@ -197,7 +196,7 @@ async fn remove(session: &Session, relay: &str) -> CliResult {
         }
     }
 
-    crate::codes::warn_of_dead_codes(relays::codes_only_at(&codes, relay))?;
+    warn_of_dead_codes(relays::codes_only_at(&codes, relay))?;
     if relays::sells_at(&own_relays, relay) {
         print_message("relays-removed-selling")
     } else {
@@ -381,4 +380,20 @@ fn relay_row(relay: &RelayJson) -> Row {
         "relays-column-proxy" => relay.proxy,
         "relays-column-allowance" => relay.allowance.map(u64::from),
     }
+}
+
+/// Says that phones can no longer use these codes, unless there are none.
+pub fn warn_of_dead_codes<'a>(codes: impl IntoIterator<Item = &'a CodeJson>) -> CliResult {
+    let ids = codes
+        .into_iter()
+        .map(|code| short_id(&code.id))
+        .collect_vec();
+    if ids.is_empty() {
+        return Ok(());
+    }
+    print_message(msg!(
+        "code-dead-listed",
+        codes = ids.join(", "),
+        count = ids.len()
+    ))
 }

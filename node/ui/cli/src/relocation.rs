@@ -13,6 +13,7 @@ use allod_api::{
     BeginRelocation, CancelRelocation, DoneJson, DownloadRelocation, EraseRelocated,
     RelocationJson, RelocationState, Request, Secret, ShowRelocation, Text,
 };
+use allod_client::IMPORT_DEADLINE;
 use allod_crypto::ProtectionKind;
 use allod_data_folder::{
     config::Settings,
@@ -36,6 +37,7 @@ use serde::Serialize;
 use crate::{
     files,
     pairing::qr_output::QrOutput,
+    relay_server::parse_relay_url,
     terminal::{
         CliError, CliResult, Consent, ExplainError, Session,
         arguments::{ActionArgs, NewPassphraseArgs},
@@ -131,7 +133,7 @@ async fn leave_by_relay(session: &Session, args: &OutArgs) -> CliResult {
 
     let relay = args.relay.clone().or(present.relay);
     let relay = relay.ok_or_else(|| CliError::usage("cli-relocation-no-relay"))?;
-    let relay = crate::relay_server::parse_relay_url(&relay)?.to_string();
+    let relay = parse_relay_url(&relay)?.to_string();
     args.consent
         .confirm(msg!("relocation-ask-relay", relay = &relay))
         .await?;
@@ -140,8 +142,9 @@ async fn leave_by_relay(session: &Session, args: &OutArgs) -> CliResult {
         .relay(relay)
         .passphrase(read_passphrase(session, args).await?);
     // A slow line needs minutes for the largest copy.
-    let deadline = allod_client::IMPORT_DEADLINE;
-    let begun = session.call_within(request.to_call(), deadline).await?;
+    let begun = session
+        .call_within(request.to_call(), IMPORT_DEADLINE)
+        .await?;
     end_if_json(&begun)?;
     print_state(&begun)
 }

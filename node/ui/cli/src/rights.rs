@@ -1,14 +1,12 @@
 //! Rights requests: what a company has about a person, and its erasure.
 
 mod outcome;
-
-use std::path::PathBuf;
+pub mod row;
 
 use allod_api::{
-    ADDRESS_PATH, AddLetterStep, AnswerRight, ErrorId, ExplanationJson, ListRights, OrText,
-    OutcomeWord, PreviewRectification, RequestDirection, RequestJson, RequestRight, RequestState,
-    RightWord, SentRequestJson, ShowBackups, ShowCompany, ShowPeer, ShowRight, StepKind,
-    WithdrawRight,
+    ADDRESS_PATH, AnswerRight, ExplanationJson, ListRights, OrText, OutcomeWord,
+    PreviewRectification, RequestDirection, RequestJson, RequestRight, RequestState, RightWord,
+    SentRequestJson, ShowBackups, ShowRight, WithdrawRight,
 };
 use allod_messages::{Facts, plain};
 use allod_protocol::step::command::{DeliveryObstacle, PeerState};
@@ -17,46 +15,43 @@ use serde_json::Value;
 
 use self::outcome::{CompanyOptions, LendArgs};
 use crate::{
-    letters,
     peers::descriptions,
+    rights::row::request_row,
     terminal::{
-        CliError, CliResult, Consent, PagingArgs, Row, Session,
-        formatting::{format_utc_day, print_with_hint, short_id},
+        CliError, CliResult, Consent, Row, Session,
+        arguments::InOutArgs,
+        formatting::{format_utc_day, print_delivery_statuses, print_with_hint},
+        help_notes::HelpNotes,
         response,
         screen::{
-            eprint_line, eprint_message, eprint_unless_json, is_json, lang, print_json,
-            print_lines, print_message, print_properties, translate, translate_applicable,
-            translate_word,
+            eprint_line, eprint_message, is_json, print_json, print_lines, print_message,
+            print_properties, translate, translate_applicable,
         },
     },
 };
 
-#[derive(Args)]
-pub struct ListArgs {
-    #[arg(long = "in", conflicts_with = "outgoing")]
-    incoming: bool,
-    #[arg(long = "out")]
-    outgoing: bool,
-    #[command(flatten)]
-    page: PagingArgs,
-}
-
 #[derive(Subcommand)]
 pub enum Action {
-    List(ListArgs),
-    Write(Box<RequestArgs>),
+    List(InOutArgs),
+    Write {
+        #[command(flatten)]
+        request: RequestArgs,
+        #[command(flatten)]
+        consent: Consent,
+    },
     Show {
         request: String,
-        #[arg(long, value_name = "FILE")]
-        to: Option<PathBuf>,
     },
-    Answer(AnswerArgs),
+    Answer {
+        #[command(flatten)]
+        outcome: OutcomeArgs,
+        #[command(flatten)]
+        details: AnswerArgs,
+    },
     Lend(LendArgs),
     Withdraw {
         request: String,
     },
-    #[command(flatten)]
-    Letter(letters::Action),
 }
 
 #[derive(Args)]
@@ -67,18 +62,27 @@ pub struct RequestArgs {
     paths: Vec<String>,
     #[arg(long)]
     text: Option<String>,
-    #[command(flatten)]
-    letter: letters::LetterOptions,
-    #[command(flatten)]
-    consent: Consent,
+}
+
+impl From<RequestArgs> for RequestRight {
+    fn from(args: RequestArgs) -> Self {
+        Self {
+            who: args.who,
+            right: args.right,
+            paths: args.paths,
+            text: args.text.unwrap_or_default(),
+        }
+    }
+}
+
+#[derive(Args)]
+pub struct OutcomeArgs {
+    request: String,
+    outcome: OutcomeWord,
 }
 
 #[derive(Args)]
 pub struct AnswerArgs {
-    request: String,
-    outcome: OutcomeWord,
-    #[command(flatten)]
-    filing: letters::FilingOptions,
     #[arg(long, value_name = "TEXT")]
     ground: Option<String>,
     #[arg(long, value_name = "NAME")]
@@ -88,58 +92,64 @@ pub struct AnswerArgs {
     #[command(flatten)]
     company: CompanyOptions,
     #[command(flatten)]
-    consent: Consent,
+    pub consent: Consent,
+}
+
+impl OutcomeArgs {
+    pub fn with(self, args: AnswerArgs) -> CliResult<AnswerRight> {
+        Ok(AnswerRight {
+            id: self.request,
+            outcome: self.outcome,
+            ground: args.ground.unwrap_or_default(),
+            text: args.text.unwrap_or_default(),
+            told: args.told,
+            keep: args.company.keep,
+            until: args.company.until.parse_future()?.map(OrText::Value),
+            by_hand: args.company.by_hand,
+            include: args.company.include,
+        })
+    }
+}
+
+#[must_use]
+pub fn notes() -> HelpNotes {
+    HelpNotes::items::<RequestJson>().example("allod letter write 'Corner Shop' access")
 }
 
 pub async fn rights(session: &Session, action: Action) -> CliResult {
     match action {
         Action::List(args) => list(session, &args).await,
-        Action::Write(args) => send_request(session, *args).await,
-        Action::Show {
-            request,
-            to: Some(file),
-        } => letters::export(session, &request, &file).await,
-        Action::Show { request, to: None } => show_request(session, &request).await,
-        Action::Answer(args) => answer_request(session, args).await,
+        Action::Write { request, consent } => {
+            let mut request = RequestRight::from(request);
+            let peer = session.load_peer(&request.who).await?;
+            send_request(session, &mut request, &peer.peer, &peer.id, consent).await
+        }
+        Action::Show { request } => {
+            let request = session.call_or_print_json(ShowRight::new(request)).await?;
+            show_request(session, &request).await
+        }
+        Action::Answer { outcome, details } => {
+            let consent = details.consent;
+            answer_request(session, outcome.with(details)?, consent).await
+        }
         Action::Lend(args) => outcome::lend(session, args).await,
         Action::Withdraw { request } => withdraw(session, request).await,
-        Action::Letter(action) => letters::run(session, action).await,
     }
 }
 
-async fn withdraw(session: &Session, id: String) -> CliResult {
-    if letters::find_letter(session, &id).await?.is_some() {
-        let step = AddLetterStep::new(id, StepKind::Withdrawn);
-        return letters::add_step(session, step).await;
-    }
-
+pub async fn withdraw(session: &Session, id: String) -> CliResult {
     let sent = session.call_raw(WithdrawRight::new(id)).await?;
     print_sent(&sent, "rights-withdrawn")
 }
 
-/// Sends the answer to a rights request, or files the answer that came to a letter.
-async fn answer_request(session: &Session, args: AnswerArgs) -> CliResult {
-    let answer = AnswerRight {
-        id: args.request,
-        outcome: args.outcome,
-        ground: args.ground.unwrap_or_default(),
-        text: args.text.unwrap_or_default(),
-        told: args.told,
-        keep: args.company.keep,
-        until: args.company.until.parse_future()?.map(OrText::Value),
-        by_hand: args.company.by_hand,
-        include: args.company.include,
-    };
-    if letters::file_answer(session, &answer, &args.filing, args.consent).await? {
-        return Ok(());
-    }
-
-    let has_effects = matches!(args.outcome, OutcomeWord::Done | OutcomeWord::Partly);
-    if has_effects && !args.consent.yes {
+/// Sends the answer to a rights request.
+pub async fn answer_request(session: &Session, answer: AnswerRight, consent: Consent) -> CliResult {
+    let has_effects = matches!(answer.outcome, OutcomeWord::Done | OutcomeWord::Partly);
+    if has_effects && !consent.yes {
         outcome::confirm_answer(session, &answer).await?;
     }
 
-    let success = if args.outcome == OutcomeWord::Extend {
+    let success = if answer.outcome == OutcomeWord::Extend {
         "rights-extended"
     } else {
         "rights-answered"
@@ -182,57 +192,30 @@ fn print_sent(answer: &Value, done: &str) -> CliResult {
             DeliveryObstacle::OlderCopy | DeliveryObstacle::Forked | DeliveryObstacle::Contested,
         )
         | None => print_with_hint(msg!("rights-stuck", ..facts)),
-        Some(_) => crate::terminal::formatting::print_delivery_statuses(&sent.deliveries),
+        Some(_) => print_delivery_statuses(&sent.deliveries),
     }
 }
 
-/// Sends the request over Allod if the company's node can read it, and otherwise writes a letter.
-async fn send_request(session: &Session, mut args: RequestArgs) -> CliResult {
-    let mut request = RequestRight {
-        who: args.who,
-        right: args.right,
-        paths: args.paths,
-        text: args.text.unwrap_or_default(),
-    };
-    let company = session.call(ShowCompany::new(&request.who)).await?;
-    let may_go_direct = args.letter.prepare(session, &request, args.consent).await?;
-
-    if may_go_direct
-        && let Some(peer) = &company.who.peer
-        && let Some(relationship) = &company.who.relationship
-    {
-        let typed_text = std::mem::take(&mut request.text);
-        request.text = args.letter.prefix_contract_number(&typed_text);
-        let is_by_id = relationship.starts_with(&request.who) && request.who.starts_with("c-");
-        request.who = peer.to_owned();
-        if request.right == RightWord::Rectify && request.paths == [ADDRESS_PATH] {
-            // A correction carries values, so it can't name an empty line.
-            let preview = PreviewRectification::new(relationship).paths(&request.paths);
-            let lines = session.call(preview).await?.items;
-            request.paths = lines.into_iter().map(|line| line.path).collect();
-        }
-
-        confirm_request(session, &request, is_by_id, args.consent).await?;
-        request.who.clone_from(relationship);
-        match session.call_raw(&request).await {
-            Err(CliError::Failed(failure)) if failure.id == ErrorId::PeerTooOld => {}
-            answer => {
-                print_sent(&answer?, "rights-requested")?;
-                return args
-                    .letter
-                    .store_contract_number(session, &company.who.id)
-                    .await;
-            }
-        }
-
-        request.text = typed_text;
-        eprint_unless_json(msg!("letter-too-old", peer));
+/// Asks, and sends a request to the peer with this name and this id.
+pub async fn send_request(
+    session: &Session,
+    request: &mut RequestRight,
+    name: &str,
+    id: &str,
+    consent: Consent,
+) -> CliResult {
+    let is_by_id = id.starts_with(&request.who) && request.who.starts_with("c-");
+    request.who = name.to_owned();
+    if request.right == RightWord::Rectify && request.paths == [ADDRESS_PATH] {
+        // A correction carries values, so it can't name an empty line.
+        let preview = PreviewRectification::new(id).paths(&request.paths);
+        let lines = session.call(preview).await?.items;
+        request.paths = lines.into_iter().map(|line| line.path).collect();
     }
 
-    letters::request(session, &request, &args.letter, args.consent).await?;
-    args.letter
-        .store_contract_number(session, &company.who.id)
-        .await
+    confirm_request(session, request, is_by_id, consent).await?;
+    request.who = id.to_owned();
+    print_sent(&session.call_raw(&*request).await?, "rights-requested")
 }
 
 /// Shows the request and its recipient, and asks. `is_by_id` says whether the person named the
@@ -243,7 +226,7 @@ async fn confirm_request(
     is_by_id: bool,
     consent: Consent,
 ) -> CliResult {
-    let peer = session.call(ShowPeer::new(&request.who)).await?;
+    let peer = session.load_peer(&request.who).await?;
     let facts = facts!(peer = &request.who, paths = request.paths.join(", "));
     // A correction carries values, and a forgotten peer may share its name with the company that
     // the person means.
@@ -288,73 +271,17 @@ const fn warning_id(right: RightWord) -> Option<&'static str> {
     }
 }
 
-pub fn request_row(request: &RequestJson) -> Row {
-    let state = match request.letter.as_ref().map(|letter| &letter.proceeding) {
-        Some(proceeding) if proceeding.is_in_doubt() => translate("rights-state-doubtful"),
-        Some(proceeding) if proceeding.failed_mailing().is_some() => {
-            translate("rights-state-bounced")
-        }
-        _ => translate_word(&request.state, state_id),
-    };
-    let is_stopped = matches!(
-        request.state.known(),
-        Some(RequestState::Draft | RequestState::Paused | RequestState::Cancelled)
-    );
-
-    row! {
-        "rights-column-request" => short_id(&request.request),
-        "column-peer" => request.who,
-        "column-direction" => translate_word(&request.direction, direction_id),
-        "column-what" => allod_messages::rights::subject(request, lang()),
-        "rights-column-due" => (!is_stopped).then(|| format_utc_day(&request.due)),
-        "column-state" => state,
-    }
-}
-
-const fn direction_id(direction: RequestDirection) -> &'static str {
-    match direction {
-        RequestDirection::In => "rights-direction-in",
-        RequestDirection::Out => "rights-direction-out",
-    }
-}
-
-const fn state_id(state: RequestState) -> &'static str {
-    match state {
-        RequestState::Waiting => "rights-state-waiting",
-        RequestState::Extended => "rights-state-extended",
-        RequestState::Overdue => "rights-state-overdue",
-        RequestState::Answered => "rights-state-answered",
-        RequestState::Partly => "rights-state-partly",
-        RequestState::Refused => "rights-state-refused",
-        RequestState::Withdrawn => "rights-state-withdrawn",
-        RequestState::Draft => "rights-state-draft",
-        RequestState::Paused => "rights-state-paused",
-        RequestState::Complained => "rights-state-complained",
-        RequestState::Cancelled => "rights-state-cancelled",
-    }
-}
-
-async fn list(session: &Session, args: &ListArgs) -> CliResult {
-    let direction = if args.incoming {
-        Some(RequestDirection::In)
-    } else if args.outgoing {
-        Some(RequestDirection::Out)
-    } else {
-        None
-    };
+async fn list(session: &Session, args: &InOutArgs) -> CliResult {
+    let direction = args.direction(RequestDirection::In, RequestDirection::Out);
     session
         .paged_listing(ListRights::new().direction(direction), &args.page)
         .print("rights-none", request_row)
         .await
 }
 
-async fn show_request(session: &Session, id: &str) -> CliResult {
-    let request = session.call_or_print_json(ShowRight::new(id)).await?;
-    if let Some(letter) = &request.letter {
-        return letters::show(request_row(&request), letter);
-    }
-
-    let mut lines = request_row(&request);
+/// Shows a request that went over Allod.
+pub async fn show_request(session: &Session, request: &RequestJson) -> CliResult {
+    let mut lines = request_row(request);
     lines.extend(row! {
         "rights-column-asked" => request.asked,
         "rights-column-paths" => request.paths,
@@ -369,8 +296,8 @@ async fn show_request(session: &Session, id: &str) -> CliResult {
     }
     print_properties(&lines)?;
 
-    let facts = request_facts(&request);
-    outcome::print_outcome(session, &request, &facts).await?;
+    let facts = request_facts(request);
+    outcome::print_outcome(session, request, &facts).await?;
 
     let is_ours = request.is_ours();
     let notes = [

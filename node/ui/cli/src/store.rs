@@ -3,6 +3,7 @@
 
 use std::path::PathBuf;
 
+use allod_api::DoneJson;
 use allod_data_folder::{
     config::PostgresSettings,
     database::{self, join, migrate::Move, new_secret, rewind::UnservedShard},
@@ -183,7 +184,7 @@ async fn replace_secret(session: &Session, new_file: PathBuf) -> CliResult {
     let home = session.home.clone();
     let new = new_file.display().to_string();
     let old = blocking(move || new_secret::replace(&home, &new_file)).await?;
-    end_if_json(&allod_api::DoneJson::done())?;
+    end_if_json(&DoneJson::done())?;
     print_message("store-secret-replaced")?;
     print_message(msg!("store-secret-next", new, old))
 }

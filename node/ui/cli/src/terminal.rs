@@ -7,27 +7,27 @@
 //! and the offline parts of `passphrase` and `doctor`. On a read-only disk, the program gives
 //! `backup create` and `export` a node of their own.
 
-pub(crate) mod arguments;
-pub(crate) mod background;
+pub mod arguments;
+pub mod background;
 pub mod error;
-pub(crate) mod formatting;
+pub mod formatting;
 pub mod prompt;
-pub(crate) mod response;
+pub mod response;
 
-pub(crate) mod help_notes;
-pub(crate) mod letter_files;
+pub mod help_notes;
+pub mod letter_files;
 mod listing;
-pub(crate) mod new_file;
-pub(crate) mod progress;
-pub(crate) mod row;
+pub mod new_file;
+pub mod progress;
+pub mod row;
 pub mod screen;
 pub(crate) mod service;
 
 use std::{cell::RefCell, path::PathBuf, time::Duration};
 
-use allod_api::{Call, Request};
+use allod_api::{Call, PeerJson, Request, ShowPeer};
 use allod_client::{ANSWER_DEADLINE, Client, ClientError, PendingAnswer};
-use allod_data_folder::revocation_mark;
+use allod_data_folder::{init::has_moved_away, revocation_mark};
 use allod_messages::Message;
 use allod_platform::home::require_writable_disk;
 use allod_protocol::model::refusal::Code;
@@ -64,6 +64,11 @@ impl Session {
     /// Sends a request whose answer is not printed as JSON.
     pub async fn call<R: Request<Answer: Answer>>(&self, request: R) -> CliResult<R::Answer> {
         response::parse(&self.call_raw(request).await?)
+    }
+
+    /// Loads the peer that has this name or id.
+    pub async fn load_peer(&self, name: &str) -> CliResult<PeerJson> {
+        self.call(ShowPeer::new(name)).await
     }
 
     /// Like [`Self::call`], with another timeout.
@@ -132,7 +137,7 @@ impl Session {
         let home = self.home.display();
         let (code, message) = match error {
             ClientError::Rejected(error) => return Failure::from(*error).into(),
-            ClientError::NotRunning if allod_data_folder::init::has_moved_away(&self.home) => {
+            ClientError::NotRunning if has_moved_away(&self.home) => {
                 (Code::NotRunning, msg!("node-relocation-home-gone", home))
             }
             ClientError::NotRunning if self.has_home() && self.is_read_only() => {

@@ -25,13 +25,12 @@ use itertools::Itertools;
 use serde::Serialize;
 
 use crate::{
-    companies::say_how_to_address,
     peers::descriptions,
     terminal::{
         CliError, CliResult, ExplainError, PagingArgs, Row, Session,
         arguments::UntilArg,
         formatting::{safe_text, short_id},
-        letter_files,
+        letter_files::{self, say_how_to_address},
         row::print_table,
         screen::{
             end_if_json, format_local_time, is_json, lang, parse_or_print_json, print, print_bytes,

@@ -28,7 +28,7 @@ pub async fn kept_by(context: &PageContext, company: &PeerJson) -> Result<Html, 
     };
 
     let row = Row::new(result)
-        .badge(icon_badge(Tone::Plain, Icon::Person))
+        .icon(Icon::Person)
         .line("checked-you-kept")
         .line(link_to(
             request_path(&company.id, "erase"),

@@ -6,7 +6,7 @@ pub mod older_loans;
 pub mod order_form;
 pub mod shown;
 
-use allod_api::{AnswerAsk, AskDetailJson, AskJson, DeclineAsk, PeerJson, ShowAsk, ShowGrant};
+use allod_api::{AnswerAsk, AskDetailJson, AskJson, DeclineAsk, PeerJson, ShowAsk};
 use allod_messages::{
     delivery::Progress,
     fields::{purpose, sources_of},
@@ -93,7 +93,7 @@ async fn show_question(context: PageContext, id: String, sent: Option<&FormData>
     if ask.state != AskState::Open {
         return context.sheet("page-ask-over").show(html! {
             (back_to_company(peer))
-            (PageHeader::new("page-ask-over").badge(icon_badge(Tone::Plain, Icon::Check)))
+            (PageHeader::new("page-ask-over").icon(Icon::Check))
             (action_row_to("/", "page-back-today"))
         });
     }
@@ -235,7 +235,7 @@ async fn report_loan(context: PageContext, id: &str) -> PageResult {
     let ask = context.call(ShowAsk::new(id)).await?.ask;
     let mut grants = Vec::new();
     for grant in ask.answers_grant.iter().chain(&ask.grant) {
-        grants.push(context.call(ShowGrant::new(grant).brief(true)).await?.grant);
+        grants.push(context.load_grant(grant).await?);
     }
     let until = grants.last().and_then(|grant| timestamp_of(&grant.until));
     let mut selectors = Vec::new();

@@ -103,13 +103,12 @@ fn report_card(breach: &BreachJson) -> Card {
 
 fn loan_row(loan: &GrantJson) -> Row {
     let end = if loan.state == GrantState::Active {
-        locale().until(timestamp_of(&loan.until))
+        say_until(&loan.until)
     } else {
         say("rules-loan-over")
     };
     let purpose = purpose(&locale(), &loan.purpose);
-    Row::plain(msg!("page-leak-loan", day = loan.from, purpose))
-        .below(html! { span.hint.sentence { (end) } })
+    Row::plain(msg!("page-leak-loan", day = loan.from, purpose)).below(sentence_hint(end))
 }
 
 /// Returns the card with the precautions, and with what the person can ask of the company.

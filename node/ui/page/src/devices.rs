@@ -10,7 +10,7 @@ use allod_api::{
 use allod_client::ClientError;
 use allod_messages::{
     delivery,
-    fields::{ME, is_of_address, purpose, selector_label},
+    fields::{ME, is_of_address, purpose},
 };
 use allod_text::address::{Address, Line};
 use maud::{Html, ToHtml, html};
@@ -20,7 +20,7 @@ use crate::{
     framework::{
         Choice, FormData, LINES_PER_PAGE, NewsContext, NewsItem, PageContext, PageError,
         PageResult, Rank, Routes, Tab, address::address_block, bdi, history::render_marks,
-        list_own_details, not_found_screen, parts::*, timestamp_of,
+        list_own_details, not_found_screen, parts::*,
     },
     other_devices::{load_devices, load_linked_devices},
     pairing::{Aim, code_fields, show_form},
@@ -40,7 +40,7 @@ pub fn routes() -> Routes {
 /// Renders the entry on the Settings screen.
 pub fn setting() -> Html {
     let row = Row::new("devices-page")
-        .badge(icon_badge(Tone::Plain, Icon::Phone))
+        .icon(Icon::Phone)
         .line("devices-page-lead")
         .action(row_link(HERE, "page-open", say("devices-page")));
     card(rows([row]))
@@ -72,7 +72,7 @@ async fn devices_screen(context: PageContext) -> PageResult {
 fn device_card(context: &PageContext, number: usize, device: &DeviceJson) -> Card {
     let name = &device.device;
     let last_seen = locale().when(&device.last_seen);
-    let mut row = Row::new(bdi(name)).badge(icon_badge(Tone::Plain, Icon::Phone));
+    let mut row = Row::new(bdi(name)).icon(Icon::Phone);
     if device.state == LinkState::Linked {
         row = row
             .line(msg!("devices-page-seen", when = last_seen))
@@ -134,7 +134,7 @@ fn render_details_form(
         @for (place, detail) in details.iter().enumerate() {
             (Choice::checkbox(&detail.path, &format!("newer{number}-{place}"), &detail.value)
                 .checked(true)
-                .detail(bdi(&selector_label(&locale(), &detail.path)), render_new_value(detail)))
+                .detail(selector_name(&detail.path), render_new_value(detail)))
         }
     };
     context.part_form(
@@ -166,7 +166,7 @@ fn loan_row(device: &DeviceJson, loan: &DeviceLoanJson) -> Row {
     let mut row = Row::new(bdi(&loan.peer))
         .badge(letter_badge(&loan.peer))
         .below(render_marks(&loan.selectors))
-        .below(html! { span.hint.sentence { (locale().until(timestamp_of(&loan.until))) } });
+        .below(sentence_hint(say_until(&loan.until)));
     if loan.ended_with_sheet {
         let status = say_about("devices-lost-relayed", &loan.peer);
         return row.line(status).tag(Tone::Ask, "label-taking-back");
@@ -233,19 +233,18 @@ async fn take_back_sheet(context: PageContext, query: FormData) -> PageResult {
 
     let things = list_own_details(&loan.selectors);
     let title = msg!("devices-page-take-back-title", peer = &loan.peer, things);
-    let line = html! { span.hint.sentence { (purpose(&locale(), &loan.purpose)) } };
+    let line = sentence_hint(purpose(&locale(), &loan.purpose));
     let caveat = msg!(
         "devices-page-take-back-how",
         device = &device.device,
         peer = &loan.peer
     );
-    let no = secondary_button_to("/companies", "page-not-now");
 
     context.sheet("page-take-back").show(html! {
-        (PageHeader::new(title).badge(icon_badge(Tone::Plain, Icon::TakeBack)).line(line))
+        (PageHeader::new(title).icon(Icon::TakeBack).line(line))
         (context.form(TAKE_BACK_PATH, html! {
             (hidden_field("loan", &loan.grant))
-            (decision(caveat, no, main_button("page-take-back")))
+            (confirm_or_leave(caveat, "page-take-back", "/companies"))
         }))
     })
 }
@@ -270,7 +269,7 @@ async fn block_sheet(context: PageContext, query: FormData) -> PageResult {
 
     let title = msg!("devices-page-block-title", peer = name);
     context.sheet(&title).show(html! {
-        (PageHeader::new(title).badge(icon_badge(Tone::Plain, Icon::Phone)))
+        (PageHeader::new(title).icon(Icon::Phone))
         (Card::untitled().padded(paragraph("devices-page-block-what")).padded(paragraph("devices-page-block-next")))
         (context.confirmation_form(BLOCK_PATH, &[("device", name)], "devices-page-block", HERE, "page-not-now"))
     })

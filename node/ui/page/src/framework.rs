@@ -8,14 +8,13 @@ pub mod address;
 pub mod agenda;
 pub mod ask_form;
 #[cfg(not(target_arch = "wasm32"))]
-pub(crate) mod assets;
+pub mod assets;
 pub mod calls;
 pub mod concerns;
 pub mod context;
 pub mod customer_names;
 pub mod document;
 pub mod employee;
-pub mod features;
 pub mod field_writing;
 mod form;
 mod form_data;
@@ -25,6 +24,7 @@ pub mod history;
 mod host;
 pub mod lapse;
 pub mod live_updates;
+pub mod module;
 mod navigation;
 pub mod news;
 pub mod open_grants;
@@ -64,7 +64,6 @@ use tokio::sync::watch;
 
 pub use self::{
     context::PageContext,
-    features::{Features, ReplaceableScreen, Section},
     form::{Choice, Field, Select, TextArea, labelled_control},
     form_data::{FormData, parse_choice},
     frame::{
@@ -74,6 +73,7 @@ pub use self::{
     help::Topic,
     history::{list_held_details, list_own_details, list_peer_details},
     host::{BrowserInfo, Host, MoveSource, Notifications, Permission, PhoneHost, Visit},
+    module::{ReplaceableScreen, Screens, Section},
     navigation::{
         RELOCATION_PATH, company_path, customer_path, payee_company_path, record_path,
         removal_path, revoke_path,
@@ -88,7 +88,7 @@ pub use self::{
     route::{Routes, get},
 };
 
-/// The page of one home: its client for the node, its host, its features and its caches. Clones
+/// The page of one home: its client for the node, its host, its screens and its caches. Clones
 /// share the same state.
 #[derive(Clone)]
 pub struct Page(Arc<PageState>);
@@ -97,7 +97,7 @@ struct PageState {
     environment: &'static dyn Environment,
     client: Client,
     host: Box<dyn Host>,
-    features: &'static dyn Features,
+    modules: Vec<&'static dyn Screens>,
     is_company: AtomicBool,
     /// What screens hold in memory between requests, by type.
     screen_state: Mutex<Extensions>,
@@ -107,18 +107,19 @@ struct PageState {
 }
 
 impl Page {
-    /// Creates a page. Its requests fail as not running until a node is attached to its client.
+    /// Creates a page with the screens that [`crate::on_device`] lists. Its requests fail as not
+    /// running until a node is attached to its client.
     #[must_use]
     pub fn new(
         environment: &'static dyn Environment,
         host: Box<dyn Host>,
-        features: &'static dyn Features,
+        modules: Vec<&'static dyn Screens>,
     ) -> Self {
         Self(Arc::new(PageState {
             environment,
             client: Client::detached(environment),
             host,
-            features,
+            modules,
             is_company: AtomicBool::default(),
             screen_state: Mutex::default(),
             overview: overview::Cache::default(),
@@ -134,12 +135,12 @@ impl Page {
     /// Routes all screens. Whoever serves them must refuse requests from other sites, and add the
     /// security headers.
     pub fn router(&self) -> Router {
-        self.build_router(self.features().routes().router)
+        self.build_router(self.routes().router)
     }
 
     /// Completes these routes with the "not found" screen, the page's state, and the request's
     /// span and locale.
-    pub(crate) fn build_router(&self, screens: Router<Self>) -> Router {
+    pub fn build_router(&self, screens: Router<Self>) -> Router {
         let screens: Router = screens
             .fallback(not_found_screen)
             .layer(from_fn(trace_request))
@@ -164,11 +165,6 @@ impl Page {
     /// The program that serves this page.
     pub fn host(&self) -> &dyn Host {
         &*self.0.host
-    }
-
-    /// The features of the device on which this page runs.
-    pub fn features(&self) -> &'static dyn Features {
-        self.0.features
     }
 
     /// The language that the person chose.

@@ -3,8 +3,7 @@
 use std::cmp::Reverse;
 
 use allod_api::{
-    AcceptGift, CHECK_KIND, FieldJson, GiftJson, INVOICE_KIND, ListGifts, ListInvoices, RefuseGift,
-    ShowGift, Url,
+    AcceptGift, CHECK_KIND, FieldJson, GiftJson, INVOICE_KIND, ListGifts, RefuseGift, ShowGift, Url,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -17,10 +16,9 @@ use maud::{Html, html};
 use crate::{
     domain::identity,
     framework::{
-        FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Section, bdi,
-        call_with_index, company_path, parts::*, record_path,
+        FormData, NewsContext, NewsItem, PageContext, PageResult, Rank, Routes, Section,
+        back_to_company, bdi, call_with_index, company_path, parts::*, record_path,
     },
-    invoices::{self, record_of},
 };
 
 /// How many questions about one giver Today shows at a time. The giver chooses how many kinds it
@@ -96,31 +94,34 @@ async fn gift_sheet(context: PageContext, peer_and_kind: String) -> PageResult {
     let gift = call_with_index(&context, ShowGift::new(peer, kind)).await?;
     let giver = context.load_peer(&gift.id).await?;
     let mut examples = Vec::new();
-    let mut bills = Vec::new();
-    if gift.kind == INVOICE_KIND {
-        bills = context.list_first_page(ListInvoices::new()).await?;
+    let mut described = Vec::new();
+    for module in context.page.modules() {
+        described.extend(module.gift_rows(&context, &gift.kind).await?);
     }
     for record in &gift.newest {
-        let bill = bills.iter().find(|bill| record_of(bill) == *record);
-        examples.push(match bill {
-            Some(bill) => invoices::row(bill),
-            None => example_row(record, &context.load_fields_or_empty(record).await?),
-        });
+        examples.push(
+            match described.iter().position(|(path, _)| path == record) {
+                Some(place) => described.swap_remove(place).1,
+                None => example_row(record, &context.load_fields_or_empty(record).await?),
+            },
+        );
     }
 
-    let mut received = Card::new(about_gift("page-gifts-came", &gift)).part(rows(examples));
-    if gift.accepted {
-        received = received.hint(tag(Tone::Good, "page-gifts-is-accepted"));
+    let state = if gift.accepted {
+        tag(Tone::Good, "page-gifts-is-accepted")
     } else if gift.awaits_decision() {
-        received = received.hint(tag(Tone::Doubt, "label-unchecked"));
+        tag(Tone::Doubt, "label-unchecked")
     } else {
-        received = received.hint(tag(Tone::Plain, "page-gifts-is-refused"));
-    }
+        tag(Tone::Plain, "page-gifts-is-refused")
+    };
+    let received = Card::new(about_gift("page-gifts-came", &gift))
+        .part(rows(examples))
+        .hint(state);
 
     let warning = context.section(Section::BeforeAccepting(&giver)).await?;
     let title = about_gift("page-gifts-question", &gift);
     context.sheet(&title).show(html! {
-        (back_link(company_path(&gift.peer), bdi(&gift.peer)))
+        (back_to_company(&gift.peer))
         (heading(title, identity(&giver)))
         (warning)
         (received)

@@ -4,7 +4,7 @@ pub(crate) mod gift;
 
 use allod_api::{
     FieldJson, GrantJson, HeldValueJson, ListHeldValues, PeerJson, PreviewRevocation,
-    RevocationPreviewJson, RevokeGrant, RevokePeer, ShowGrant, ShowUseTotals, Url, UseTotalsJson,
+    RevocationPreviewJson, RevokeGrant, RevokePeer, ShowUseTotals, Url, UseTotalsJson,
 };
 use allod_messages::{
     delivery::Progress,
@@ -78,12 +78,11 @@ fn download_row(peer: &str, totals: &UseTotalsJson, only: &[&str]) -> Option<Row
         things = list_own_details(&paths),
         day = locale().day(&last_at)
     );
-    Some(consequence(Icon::Upload, downloaded).line(say_about("page-downloaded-remains", peer)))
-}
-
-/// A row that says one thing which follows from a decision.
-fn consequence(icon: Icon, text: impl Phrase) -> Row {
-    Row::new(text).badge(icon_badge(Tone::Plain, icon))
+    Some(
+        Row::new(downloaded)
+            .icon(Icon::Upload)
+            .line(say_about("page-downloaded-remains", peer)),
+    )
 }
 
 /// Asks what ends with these whole `loans`, or else with the selectors `what`.
@@ -138,7 +137,7 @@ async fn confirm(context: PageContext, query: FormData) -> PageResult {
     let mut consequences = orders::before_taking_back(peer, &ending);
     consequences.extend(usual_consequences(peer, &ending));
     if has_unlisted {
-        consequences.push(consequence(Icon::TakeBack, "page-take-back-unlisted"));
+        consequences.push(Row::new("page-take-back-unlisted").icon(Icon::TakeBack));
     }
     let sources = sources_under(ending.iter().copied(), &selectors);
     consequences.extend(download_row(peer, &totals, &as_strs(&sources)));
@@ -196,14 +195,19 @@ fn render_values(groups: &[FieldGroup]) -> Html {
 fn usual_consequences(peer: &str, ending: &[&GrantJson]) -> Vec<Row> {
     let mut consequences = Vec::new();
     if ending.iter().any(|grant| !grant.is_gift()) {
-        consequences
-            .push(consequence(Icon::Trash, "page-take-back-drop").line("page-take-back-drop-then"));
+        consequences.push(
+            Row::new("page-take-back-drop")
+                .icon(Icon::Trash)
+                .line("page-take-back-drop-then"),
+        );
     }
     if ending.iter().any(|grant| grant.is_gift()) {
-        consequences.push(consequence(Icon::Offer, say_about("page-gift-stays", peer)));
+        consequences.push(Row::new(say_about("page-gift-stays", peer)).icon(Icon::Offer));
     }
     consequences.push(
-        consequence(Icon::Eye, "page-take-back-remembers").line("page-take-back-nothing-new"),
+        Row::new("page-take-back-remembers")
+            .icon(Icon::Eye)
+            .line("page-take-back-nothing-new"),
     );
     consequences
 }
@@ -288,7 +292,7 @@ impl Revocation<'_> {
     fn deletion_step(&self, lease_end: &str) -> Row {
         let peer = &self.company.peer;
         if self.grants.is_empty() {
-            return consequence(Icon::Question, say_about("page-taken-unlisted", peer));
+            return Row::new(say_about("page-taken-unlisted", peer)).icon(Icon::Question);
         }
         if self.grants.iter().all(GrantJson::is_gift) {
             return finished_step(say_about("page-gift-stays", peer));
@@ -306,7 +310,8 @@ impl Revocation<'_> {
             None if self.grants.iter().any(has_copy) => say_about("revoke-no-date", peer),
             None => Html::default(),
         };
-        consequence(Icon::Clock, say_about("page-taken-waiting", peer))
+        Row::new(say_about("page-taken-waiting", peer))
+            .icon(Icon::Clock)
             .line(obstacle.unwrap_or(lease))
     }
 }
@@ -322,7 +327,7 @@ async fn show_progress(context: PageContext, query: FormData) -> PageResult {
     let what = query.values("what");
     let mut grants = Vec::new();
     for id in query.values("grant") {
-        grants.push(context.call(ShowGrant::new(id).brief(true)).await?.grant);
+        grants.push(context.load_grant(id).await?);
     }
     let company = context.load_peer(peer).await?;
     let totals = context.call(ShowUseTotals::new(peer)).await?;

@@ -10,7 +10,7 @@ use allod_text::time_text;
 use maud::{Html, ToHtml, html};
 
 use crate::{
-    framework::{LINES_PER_PAGE, PageContext, PageError, bdi, marked, parts::*, timestamp_of},
+    framework::{LINES_PER_PAGE, PageContext, PageError, bdi, marked, parts::*},
     recipients,
 };
 
@@ -50,7 +50,7 @@ fn open_row(order: &GrantJson, held: &[HeldValueJson]) -> Row {
     let mut groups = group_fields(&locale(), values.collect());
     groups.retain(|group| !group.value.is_empty());
 
-    let until = locale().until(timestamp_of(&order.until));
+    let until = say_until(&order.until);
     let take_back = Url::new("/take-back")
         .with_param("from", &order.peer)
         .with_param("loan", &order.grant);
@@ -78,7 +78,7 @@ fn ended_row(order: &GrantJson) -> Row {
     };
     let day = locale().day(&order.ended_at.or(order.until));
     Row::new(render_code(order))
-        .line(say(msg!(id, day)))
+        .line(msg!(id, day))
         .line(describe_use(order))
 }
 
@@ -110,10 +110,6 @@ fn describe_use(order: &GrantJson) -> Html {
     }
 }
 
-fn consequence(icon: Icon, text: impl Phrase) -> Row {
-    Row::new(text).badge(icon_badge(Tone::Plain, icon))
-}
-
 /// Says what taking these loans back would do to their orders.
 pub fn before_taking_back(peer: &str, ending: &[&GrantJson]) -> Vec<Row> {
     let mut orders = ending.to_vec();
@@ -125,7 +121,7 @@ pub fn before_taking_back(peer: &str, ending: &[&GrantJson]) -> Vec<Row> {
         let badge = icon_badge(Tone::Ask, Icon::Warning);
         consequences.push(row.badge(badge).line("order-not-cancelled"));
     } else if !orders.is_empty() {
-        let row = consequence(Icon::Truck, "order-label-made");
+        let row = Row::new("order-label-made").icon(Icon::Truck);
         consequences.push(row.line("order-not-cancelled"));
     }
     consequences.extend(leftovers(&orders, false));
@@ -136,7 +132,7 @@ pub fn before_taking_back(peer: &str, ending: &[&GrantJson]) -> Vec<Row> {
 pub fn going_on(peer: &str, loans: &[GrantJson]) -> Vec<Row> {
     let open = loans.iter().filter(|loan| loan.is_open());
     open.filter_map(GrantJson::order_name)
-        .map(|order| consequence(Icon::Truck, msg!("order-goes-on", peer, order)))
+        .map(|order| Row::new(msg!("order-goes-on", peer, order)).icon(Icon::Truck))
         .collect()
 }
 
@@ -152,13 +148,19 @@ pub fn leftovers(loans: &[&GrantJson], is_removed: bool) -> Vec<Row> {
                 count = names.len(),
                 orders = names.join(", ")
             );
-            consequence(Icon::Shop, removed).line("order-site-still-keeps")
+            Row::new(removed)
+                .icon(Icon::Shop)
+                .line("order-site-still-keeps")
         } else {
-            consequence(Icon::Shop, "order-site-still-keeps")
+            Row::new("order-site-still-keeps").icon(Icon::Shop)
         });
     }
     if loans.iter().any(|loan| loan.is_invoiced()) {
-        leftovers.push(consequence(Icon::Bill, "order-invoiced").line("order-invoice"));
+        leftovers.push(
+            Row::new("order-invoiced")
+                .icon(Icon::Bill)
+                .line("order-invoice"),
+        );
     }
     leftovers
 }

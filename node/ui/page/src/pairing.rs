@@ -15,10 +15,10 @@ use std::time::Duration;
 use allod_api::{
     AcceptInvitation, ConfirmPairing, ConfirmRequest, ErrorId, Invite, InvitedJson, LetOthersReach,
     ListDevices, ListRelays, ListUnreachable, NodeReach, PAIRING_DEADLINE, PairingJson,
-    PairingState, PeerJson, RELAYS_NOT_AGREED, RenamePeer, ReportMove, ShowPairing, ShowStatus,
-    Text, Url,
+    PairingState, PeerJson, RELAYS_NOT_AGREED, RenamePeer, ReportMove, ShowPairing, ShowPeer, Text,
+    Url,
 };
-use allod_client::ClientError;
+use allod_client::{ClientError, parse_answer};
 use allod_protocol::{
     model::refusal::Code,
     peer::pairing::invitation::{Scanned, parse_scanned},
@@ -126,15 +126,6 @@ pub fn code_fields(typed: &str) -> Html {
     }
 }
 
-/// Renders a form that sends a code, which may be a picture.
-fn render_code_form(context: &PageContext, content: Html) -> Html {
-    html! {
-        form.stack method="post" enctype="multipart/form-data" action=(context.form_action("/connect")) data-still {
-            (content)
-        }
-    }
-}
-
 /// Renders why a code or a pairing has failed.
 fn render_failure(text: impl Phrase) -> Html {
     html! { div role="alert" { (Notice::warning(text)) } }
@@ -171,17 +162,20 @@ async fn show_reconnect_screen(
 ) -> PageResult {
     let peer = &context.load_peer(peer).await?.peer;
     let title = msg!("page-relocated-title", peer);
-    let no = secondary_button_to(company_path(peer), "page-not-now");
+    let line = say_about("page-relocated-shows", peer);
 
-    context.sheet(&title).bad_request_if(mistake.is_some()).show(html! {
-        (heading(title, "page-relocated-lead"))
-        @if let Some(mistake) = &mistake { (render_failure(mistake.to_html())) }
-        (render_code_form(context, html! {
-            (hidden_field("moved", peer))
-            (code_fields(typed))
-            (decision(say_about("page-relocated-shows", peer), no, main_button("page-relocated-choose")))
-        }))
-    })
+    context
+        .sheet(&title)
+        .bad_request_if(mistake.is_some())
+        .show(html! {
+            (heading(title, "page-relocated-lead"))
+            @if let Some(mistake) = &mistake { (render_failure(mistake.to_html())) }
+            (context.upload_form("/connect", html! {
+                (hidden_field("moved", peer))
+                (code_fields(typed))
+                (confirm_or_leave(line,  "page-relocated-choose", company_path(peer)))
+            }))
+        })
 }
 
 async fn show_connect_screen(
@@ -189,8 +183,8 @@ async fn show_connect_screen(
     typed: &str,
     mistake: Option<String>,
 ) -> PageResult {
-    let their_code = Card::new("page-connect-theirs").padded(render_code_form(
-        context,
+    let their_code = Card::new("page-connect-theirs").padded(context.upload_form(
+        "/connect",
         html! { (code_fields(typed)) (submit("page-go-on")) },
     ));
     let our_code = Card::new("page-connect-ours")
@@ -223,7 +217,7 @@ fn companies_path(context: &PageContext) -> &'static str {
 
 /// Renders the form that shows our own code, with what that needs.
 pub async fn show_form(context: &PageContext, aim: Aim<'_>) -> Result<Html, PageError> {
-    let status = context.call(ShowStatus::new().brief(true)).await?;
+    let status = context.load_brief_status().await?;
     if context.is_phone() && !status.can_be_reached() {
         let id = if aim == Aim::Device {
             "devices-page-show-there"
@@ -321,7 +315,7 @@ async fn relays_question(
     };
     context
         .sheet(&title)
-        .show(html! { (headline(title)) (render_code_form(context, form)) })
+        .show(html! { (headline(title)) (context.upload_form("/connect", form)) })
 }
 
 /// Renders the relays of a code, what they learn, and the hidden fields that agree to them.
@@ -340,7 +334,7 @@ async fn named_relays(
     );
     let row = |relay: &&str| {
         Row::new(bdi(relay_name(relay)))
-            .badge(icon_badge(Tone::Plain, Icon::Mail))
+            .icon(Icon::Mail)
             .line("page-relays-accept-lead")
     };
     let all_rows = rows(relays.iter().map(row));
@@ -610,7 +604,7 @@ async fn show_stage(context: PageContext, id: String, renamed: FormData) -> Page
             );
         }
         Some(PairingState::Ended) => {
-            let error = allod_client::parse_answer(view.error.take().unwrap_or_default())
+            let error = parse_answer(view.error.take().unwrap_or_default())
                 .map_err(|error| context.error_screen(&error))?;
             let reason = context.error_text(&error).to_html();
             render_ended(&context, reason, &view)
@@ -704,10 +698,7 @@ fn render_account_choice(view: &PairingJson) -> Html {
 
 /// What to call the known customer who has used an invitation.
 async fn returning_name(context: &PageContext, view: &PairingJson) -> String {
-    match context
-        .try_call(allod_api::ShowPeer::new(view.person.as_text()))
-        .await
-    {
+    match context.try_call(ShowPeer::new(view.person.as_text())).await {
         Ok(peer) => petname_text(&peer),
         Err(_) => view.peer.as_text().to_owned(),
     }

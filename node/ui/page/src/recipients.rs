@@ -80,7 +80,7 @@ fn recipient_row(context: &PageContext, peer: &str, recipient: &RecipientJson) -
     let name = &recipient.name;
     let unreported = recipient.unreported();
     let row = Row::new(name_and_site(recipient))
-        .badge(icon_badge(Tone::Plain, Icon::Truck))
+        .icon(Icon::Truck)
         .line(html! {
             @if !recipient.passed.is_empty() {
                 @let things = list_all_details(&recipient.passed);

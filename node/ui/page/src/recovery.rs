@@ -182,12 +182,12 @@ pub fn restore_screen(context: &PageContext, form: &SheetForm, more_fields: Html
             (heading("page-restore-title", msg!("restore-check-host", host = phone.browser().host)))
         }
         (context.said_first())
-        form.stack method="post" enctype="multipart/form-data" action=(context.form_action(RESTORE)) data-still {
+        (context.upload_form(RESTORE, html! {
             (form.render_fields())
             (card(fold_open_if("restore-from-file", form.backup_file.is_some(), file)))
             (more_fields)
             (submit_or("page-restore-do", "/first", "page-first-back"))
-        }
+        }))
     };
     bare_screen(StatusCode::OK, "page-restore-title", &content)
 }

@@ -66,7 +66,6 @@ async fn choice_sheet(context: PageContext) -> PageResult {
     } else {
         "relay-backup-risk"
     };
-    let no = secondary_button_to(context.query.return_path(), "page-not-now");
     context.sheet("relay-backup-question").show(html! {
         (back_link("/settings", "page-place-settings"))
         (heading("relay-backup-question", "relay-backup-lead"))
@@ -76,7 +75,7 @@ async fn choice_sheet(context: PageContext) -> PageResult {
                 (legend("relay-backup-which"))
                 div.fields { (choices) (Field::text("other", "relay-backup-other", "")) }
             }
-            (decision(risk, no, main_button("label-back-up")))
+            (confirm_or_leave(risk, "label-back-up", context.query.return_path()))
         }
         div.actions {
             (link_to("/settings#copies", "relay-backup-file"))

@@ -5,7 +5,7 @@ use allod_api::{
     AcceptedRelayJson, AddRelay, FollowRelays, ListAcceptedRelays, ListCodes, ListPeers,
     ListRelays, PeerJson, RelayJson, RemoveAcceptedRelay, RemoveRelay, ShowStatus, Text, Word,
 };
-use allod_messages::{HtmlExt, publisher::Proposals, relays, selling};
+use allod_messages::{HtmlExt, publisher::Proposals, relays};
 use allod_protocol::{
     model::relay::{Category, RelayUrl},
     step::command::Via,
@@ -14,9 +14,12 @@ use futures::FutureExt;
 use maud::{Html, ToHtml, html};
 use strum::IntoEnumIterator;
 
-use crate::framework::{
-    Choice, Field, FormData, LINES_PER_PAGE, NewsItem, PageContext, PageError, PageResult, Rank,
-    Routes, Tab, bdi, company_path, parts::*, warning_span,
+use crate::{
+    framework::{
+        Choice, Field, FormData, LINES_PER_PAGE, NewsItem, PageContext, PageError, PageResult,
+        Rank, Routes, Tab, bdi, company_path, parts::*, warning_span,
+    },
+    peers,
 };
 
 const HERE: &str = "/settings/relays";
@@ -42,7 +45,7 @@ pub fn setting(reach: &str) -> Html {
         _ => "relays-reach-none",
     };
     let row = Row::new("page-relays-title")
-        .badge(icon_badge(Tone::Plain, Icon::Shop))
+        .icon(Icon::Shop)
         .line(state)
         .action(row_link(HERE, "page-open", say("page-relays-title")));
     card(rows([row]))
@@ -95,7 +98,7 @@ pub async fn offers(context: &PageContext) -> Result<Vec<NewsItem>, PageError> {
         .iter()
         .filter(|(_, company)| company.has_other_relays);
     let names = Vec::from_iter(naming.map(|(name, _)| name.as_str()).take(LINES_PER_PAGE));
-    let peers = crate::peers::views(context, &names).await?;
+    let peers = peers::views(context, &names).await?;
 
     let item = |peer: &PeerJson| {
         let path = company_path(&peer.peer);
@@ -160,12 +163,10 @@ async fn list(context: PageContext, given: FormData) -> PageResult {
 
     let own_rows = relays.iter().map(|relay| relay_row(&context, relay));
     let invited_rows = by_invitation.iter().map(|(relay, names)| {
-        Row::new(relay.to_html())
-            .badge(icon_badge(Tone::Plain, Icon::Mail))
-            .line(msg!(
-                "page-relays-by-invitation",
-                peers = join_short_list(names)
-            ))
+        Row::new(relay.to_html()).icon(Icon::Mail).line(msg!(
+            "page-relays-by-invitation",
+            peers = join_short_list(names)
+        ))
     });
     let all_rows = rows(own_rows.chain(invited_rows));
     let list = if all_rows.is_empty() {
@@ -217,7 +218,7 @@ fn relay_row(context: &PageContext, relay: &RelayJson) -> Row {
         html! { (hidden_field("relay", &relay.relay)) (main_button("page-relays-remove")) };
     let menu =
         Menu::new(bdi(&relay.relay)).item(context.post_form("/settings/relays/remove", remove));
-    let mut row = Row::new(bdi(&relay.relay)).badge(icon_badge(Tone::Plain, Icon::Mail));
+    let mut row = Row::new(bdi(&relay.relay)).icon(Icon::Mail);
 
     if !relay.sells.is_empty() {
         let things = join_full_list(relay.sells.iter().map(category_name));
@@ -235,12 +236,13 @@ fn relay_row(context: &PageContext, relay: &RelayJson) -> Row {
         row = row.line(msg!("page-relays-allowance", count));
     }
 
+    row = row.menu(menu);
     if relay.needs_login {
-        row.tag(Tone::Bad, "secret-needed").menu(menu)
+        row.tag(Tone::Bad, "secret-needed")
     } else if relay.online {
-        row.tag(Tone::Good, "page-relays-online").menu(menu)
+        row.tag(Tone::Good, "page-relays-online")
     } else {
-        row.tag(Tone::Bad, "page-relays-offline").menu(menu)
+        row.tag(Tone::Bad, "page-relays-offline")
     }
 }
 
@@ -285,7 +287,7 @@ async fn log_in(context: PageContext, sent: FormData) -> PageResult {
 }
 
 fn category_name(word: impl std::fmt::Display) -> Html {
-    selling::category(lang(), &word.to_string()).to_html()
+    allod_messages::relays::category(lang(), &word.to_string()).to_html()
 }
 
 /// The proxy is never filled in again, since it may hold a password.
@@ -324,16 +326,12 @@ fn render_selling_fields(given: &FormData) -> Html {
         }
     };
 
-    html! {
-        details.fold open[!sells.is_empty()] {
-            summary { (say("page-relays-selling")) }
-            div.part {
-                (footnote("page-relays-selling-needs"))
-                (choice_group("page-relays-what", categories))
-                (Field::text("areas", "page-relays-where", given.value("areas")))
-            }
-        }
-    }
+    let content = html! {
+        (footnote("page-relays-selling-needs"))
+        (choice_group("page-relays-what", categories))
+        (Field::text("areas", "page-relays-where", given.value("areas")))
+    };
+    fold_open_if("page-relays-selling", !sells.is_empty(), content)
 }
 
 async fn add(mut context: PageContext, sent: FormData) -> PageResult {
@@ -370,7 +368,7 @@ async fn remove(context: PageContext, sent: FormData) -> PageResult {
     let ours = context.list_first_page(ListRelays::new()).await?;
     let peers = context.list_first_page(ListPeers::new()).await?;
     let given = context.load_given_grants(None).await?;
-    let codes = if context.is_company() {
+    let codes = if context.lists_customers() {
         context.list_first_page(ListCodes::new()).boxed().await?
     } else {
         Vec::new()

@@ -21,7 +21,7 @@ use maud::{Html, ToHtml, html};
 use crate::{
     framework::{
         Field, FormData, OpenGrants, PageContext, PageError, PageResult, RELOCATION_PATH as HERE,
-        Routes, bdi, get, labelled_control, parts::*, redirect, revoke_path, warning_span,
+        Routes, bdi, get, labelled_control, parts::*, redirect, warning_span,
     },
     pairing::drawn,
     relays::relay_name,
@@ -54,7 +54,7 @@ pub fn setting(context: &PageContext) -> Html {
         ("relocation-setting", "relocation-setting-how")
     };
     let row = Row::new(title)
-        .badge(icon_badge(Tone::Plain, Icon::Upload))
+        .icon(Icon::Upload)
         .line(line)
         .action(row_link(HERE, "page-open", say(title)));
     card(rows([row]))
@@ -104,15 +104,14 @@ fn question(context: &PageContext, relay: &str) -> PageResult {
     let is_open = relay.is_empty() || context.flash.is_some();
     way = way.part(fold_open_if("relocation-other-way", is_open, ways));
 
-    let no = secondary_button_to("/settings", "page-not-now");
     context.sheet(title).show(html! {
         (back_link("/settings", "page-place-settings"))
         (heading(title, lead))
-        form.stack method="post" enctype="multipart/form-data" action=(context.form_action(HERE)) data-still {
+        (context.upload_form(HERE, html! {
             (way)
             @if context.page.host().has_passphrase() { (Field::passphrase("pass", "page-passphrase")) }
-            (decision("relocation-line", no, main_button("relocation-begin")))
-        }
+            (confirm_or_leave("relocation-line", "relocation-begin", "/settings"))
+        }))
     })
 }
 
@@ -161,10 +160,7 @@ async fn under_way(context: &PageContext, relocation: &RelocationJson) -> PageRe
         }
         (Some(code), _) => ("relocation-code-title", render_code(code)),
         (None, Some(key)) => ("relocation-file-title", render_file(context, key)),
-        (None, None) => (
-            "relocation-preparing",
-            headline("relocation-preparing").to_html(),
-        ),
+        (None, None) => ("relocation-preparing", headline("relocation-preparing")),
     };
 
     let can_check = [RelocationState::Preparing, RelocationState::Waiting]
@@ -245,14 +241,11 @@ async fn render_loans(context: &PageContext) -> Result<Html, PageError> {
     }
 
     let holdings = OpenGrants::load_all(context).await?.by_company();
-    let list = rows(holdings.iter().map(|holding| {
-        let peer = &holding.peer;
-        Row::new(bdi(peer)).action(row_link(
-            revoke_path(peer, &[]),
-            "page-take-back",
-            bdi(peer),
-        ))
-    }));
+    let list = rows(
+        holdings
+            .iter()
+            .map(|holding| Row::new(bdi(&holding.peer)).action(holding.take_back_link())),
+    );
     Ok(html! { @if !holdings.is_empty() { (fold("relocation-take-back", list)) } })
 }
 

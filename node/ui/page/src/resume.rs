@@ -8,7 +8,7 @@ use maud::{Html, html};
 use crate::{
     framework::{
         FormData, Holding, NewsItem, OpenGrants, PageContext, PageError, PageResult, Rank, Routes,
-        bdi, company_path, history::render_marks, parts::*, revoke_path,
+        bdi, company_path, history::render_marks, parts::*,
     },
     peers,
 };
@@ -63,14 +63,13 @@ async fn resume_sheet(context: PageContext) -> PageResult {
         return Ok(context.redirect_keeping_message("/"));
     }
 
-    let no = secondary_button_to("/", "page-not-now");
     context.sheet("restore-resume-title").show(html! {
         (headline("restore-resume-title"))
         (card(rows(holdings.iter().map(holding_row))))
         (footnote("restore-loans-unknown"))
         (context.form(HERE, html! {
             @for holding in &holdings { (hidden_field("peer", &holding.peer)) }
-            (decision("restore-resume-line", no, main_button("restore-resume-all")))
+            (confirm_or_leave("restore-resume-line", "restore-resume-all", "/"))
         }))
     })
 }
@@ -80,12 +79,8 @@ fn holding_row(holding: &Holding) -> Row {
     Row::new(bdi(peer))
         .badge(letter_badge(peer))
         .below(render_marks(&holding.selectors))
-        .below(html! { span.hint.sentence { (holding.render_end()) } })
-        .action(row_link(
-            revoke_path(peer, &[]),
-            "page-take-back",
-            bdi(peer),
-        ))
+        .below(sentence_hint(holding.render_end()))
+        .action(holding.take_back_link())
 }
 
 /// Resumes the loans to the companies that were shown.

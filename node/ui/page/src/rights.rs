@@ -1,9 +1,9 @@
 //! Screens that list the person's requests, start a new one, and show the progress of one.
 
-pub(crate) mod new_request;
+pub mod new_request;
 mod outcome;
 pub(crate) mod queue;
-pub(crate) mod summary;
+pub mod summary;
 mod unlinked_records;
 
 use std::cmp::Reverse;
@@ -241,7 +241,7 @@ pub fn render_passed_to(names: &[String]) -> Html {
 /// Names the paths of the person's request in words.
 fn name_paths(paths: &[String]) -> Html {
     join_full_list(paths.iter().map(|path| match split_path(path) {
-        (kind, "" | "*" | "me", "") => bdi(&kind_label(&locale(), kind)),
+        (kind, "" | "*" | "me", "") => record_kind_name(kind),
         (kind, id, "") => bdi(&format!("{} ({id})", kind_label(&locale(), kind))),
         _ => list_own_details(&[path]),
     }))

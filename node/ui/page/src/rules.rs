@@ -5,7 +5,7 @@ use allod_api::{
     RemoveRule, RuleAction, RuleJson, RuleLoanJson, Text, Url,
 };
 use allod_client::ClientError;
-use allod_messages::fields::{kind_label, purpose};
+use allod_messages::fields::purpose;
 use allod_protocol::model::purpose::Purpose;
 use maud::{Html, ToHtml, html};
 
@@ -69,7 +69,7 @@ fn describe_selector(selector: &str) -> Html {
         "account" => say("page-rules-what-account"),
         "transaction" => say("page-rules-what-transaction"),
         _ => match selector.matches('/').count() {
-            0 => bdi(&kind_label(&locale(), selector)),
+            0 => record_kind_name(selector),
             1 => bdi(selector),
             _ => list_own_details(&[selector]),
         },
@@ -203,12 +203,8 @@ async fn lend_form(context: &PageContext) -> Result<Html, PageError> {
         (footnote("rules-limits"))
         (secondary_submit("page-rules-lend-do"))
     };
-    Ok(html! {
-        details.fold open[context.query.has("skip")] {
-            summary { (say("page-rules-add")) }
-            (context.part_form("/rules", fields))
-        }
-    })
+    let form = context.part_form("/rules", fields);
+    Ok(form_fold("page-rules-add", context.query.has("skip"), form))
 }
 
 async fn add_rule(context: PageContext, sent: FormData) -> PageResult {

@@ -12,29 +12,62 @@ pub mod news;
 pub mod settings;
 pub mod today;
 
-use crate::framework::{Routes, agenda, help, history, live_updates};
 use allod_protocol::model::target::IS_PHONE_BUILD;
 
-/// The routes of the screens that all devices share.
-pub fn routes() -> Routes {
+use crate::{
+    asks, breaches, devices, domain, file_downloads,
+    framework::{
+        NewsContext, Routes, Screens, agenda, help, history, live_updates, news::NewsSource,
+        parts::locale,
+    },
+    gifts, grants, pairing, peers, relay_backup, relays, relocation, resume,
+    rights::{self, new_request, queue},
+    rules, terms, threads,
+};
+
+/// The screens that all devices share.
+pub struct Shared;
+
+impl Screens for Shared {
+    fn routes(&self) -> Routes {
+        routes()
+    }
+
+    fn default_routes(&self) -> Vec<Routes> {
+        let requests = Routes::new()
+            .get("/requests/new", new_request::new_request)
+            .post("/requests", new_request::send_request);
+        vec![requests, Routes::new().get("/move", addresses::show_move)]
+    }
+
+    fn news_sources<'c>(&self, reader: &'c NewsContext) -> Vec<NewsSource<'c>> {
+        // These are about a person, and read all relationships.
+        if locale().for_company {
+            return Vec::new();
+        }
+        news::of_lending(reader)
+    }
+}
+
+fn routes() -> Routes {
     let routes = Routes::new().merge([
-        crate::asks::routes,
-        crate::breaches::routes,
-        crate::devices::routes,
-        crate::domain::routes,
-        crate::file_downloads::routes,
-        crate::gifts::routes,
-        crate::grants::routes,
-        crate::relay_backup::routes,
-        crate::relays::routes,
-        crate::pairing::routes,
-        crate::peers::routes,
-        crate::relocation::routes,
-        crate::resume::routes,
-        crate::rights::routes,
-        crate::rules::routes,
-        crate::terms::routes,
-        crate::threads::routes,
+        asks::routes,
+        breaches::routes,
+        devices::routes,
+        domain::routes,
+        file_downloads::routes,
+        gifts::routes,
+        grants::routes,
+        relay_backup::routes,
+        relays::routes,
+        pairing::routes,
+        peers::routes,
+        relocation::routes,
+        resume::routes,
+        rights::routes,
+        rules::routes,
+        terms::routes,
+        threads::routes,
         today::routes,
         agenda::routes,
         help::routes,
@@ -51,5 +84,5 @@ pub fn routes() -> Routes {
     if IS_PHONE_BUILD {
         return routes;
     }
-    routes.merge([crate::rights::queue::routes, live_updates::routes])
+    routes.merge([queue::routes, live_updates::routes])
 }

@@ -2,18 +2,15 @@
 //!
 //! Every web site and every program on this computer can reach a local port. So the page has an
 //! unguessable host name and its own port, both kept in `page.toml`. A visitor needs a one-time
-//! link from `allod open`, and `auth` checks each request first. A company may also serve it to its
-//! employees, whose requests `staff` checks.
+//! link from `allod open`, and `auth` checks each request first.
 
-pub(crate) mod auth;
-mod demo_shop;
-pub(crate) mod first_visit;
+pub mod auth;
+pub mod first_visit;
 mod notifications;
-mod staff;
-mod upload;
 
 use std::{
     any::Any,
+    future::pending,
     io,
     net::{Ipv4Addr, Ipv6Addr, SocketAddr},
     path::{Path, PathBuf},
@@ -25,7 +22,6 @@ use allod_api::{Secret, Unlock};
 use allod_client::Direct;
 use allod_crypto::ProtectionKind;
 use allod_data_folder::{keyring, vault_file::VaultFile};
-use allod_formats::qr;
 use allod_messages::Lang;
 use allod_platform::{
     desktop::autostart::Autostart,
@@ -33,7 +29,10 @@ use allod_platform::{
     sandbox::Stopped,
 };
 use allod_runtime::{
-    computer::COMPUTER,
+    computer::{
+        COMPUTER,
+        server::{accept_connections, serve_connection},
+    },
     failure::{Failure, NodeRefusal},
     gate::Gate,
     lease::Lease,
@@ -46,28 +45,21 @@ use axum::{
     middleware::{self, Next},
     response::Response,
 };
-use futures::future::BoxFuture;
-use hyper::server::conn::http1;
-use hyper_util::{
-    rt::{TokioIo, TokioTimer},
-    service::TowerToHyperService,
-};
+use futures::{FutureExt, future::BoxFuture, stream};
 use maud::Html;
 use serde::{Deserialize, Serialize};
 use tokio::{
     net::{TcpListener, TcpStream},
-    sync::{Mutex as AsyncMutex, RwLock, Semaphore},
+    sync::{Mutex as AsyncMutex, RwLock},
     task::{JoinSet, spawn_blocking},
 };
+use tower::ServiceExt;
 use zeroize::Zeroizing;
 
 use self::auth::Auth;
-pub(crate) use self::upload::Upload;
-pub use self::{
-    demo_shop::{DemoShop, DemoShopSetup},
-    first_visit::FirstVisit,
-};
-use crate::framework::{Features, Host, Page, Visit, locked, random_token};
+use crate::framework::{Host, Page, Screens, Visit, locked, random_token};
+
+pub use self::first_visit::FirstVisit;
 
 /// The file in the home that holds the page's address and settings.
 const SETTINGS_FILE: &str = "page.toml";
@@ -120,7 +112,7 @@ impl PageSettings {
 }
 
 /// Returns an unguessable label of 100 bits for the page's host name.
-fn random_host_label() -> String {
+pub fn random_host_label() -> String {
     random_token()[..20].to_owned()
 }
 
@@ -212,7 +204,7 @@ impl Host for Server {
     }
 
     fn scan_qr_code(&self, picture: Bytes) -> BoxFuture<'static, Result<Option<String>, Stopped>> {
-        let task = spawn_blocking(move || qr::scan(&picture));
+        let task = spawn_blocking(move || allod_qr::scan(&picture));
         Box::pin(async {
             let decoded = task.await.unwrap_or(Err(Stopped::Crashed))?;
             Ok(decoded.ok())
@@ -225,22 +217,26 @@ impl Host for Server {
 impl Page {
     /// Creates the page of this home. It does not listen yet.
     #[must_use]
-    pub fn for_home(home: &Path, first_visit: FirstVisit, features: &'static dyn Features) -> Self {
+    pub fn for_home(
+        home: &Path,
+        first_visit: FirstVisit,
+        screens: Vec<&'static dyn Screens>,
+    ) -> Self {
         let settings = PageSettings::load(home)
             .unwrap_or_else(|| PageSettings::new(allod_data_folder::language::of_system()));
-        Self::with_server(home, settings, Auth::default(), first_visit, features)
+        Self::with_server(home, settings, Auth::default(), first_visit, screens)
     }
 
     /// Creates the page of a demo's new home. Each screen says that it is a demo, and it has a
     /// [`Self::demo_link`].
     #[must_use]
-    pub fn for_demo(home: &Path, lang: Lang, features: &'static dyn Features) -> Self {
+    pub fn for_demo(home: &Path, lang: Lang, screens: Vec<&'static dyn Screens>) -> Self {
         Self::with_server(
             home,
             PageSettings::new(lang),
             Auth::for_demo(),
             FirstVisit::default(),
-            features,
+            screens,
         )
     }
 
@@ -249,7 +245,7 @@ impl Page {
         settings: PageSettings,
         auth: Auth,
         first_visit: FirstVisit,
-        features: &'static dyn Features,
+        screens: Vec<&'static dyn Screens>,
     ) -> Self {
         let server = Server {
             home: home.to_owned(),
@@ -259,7 +255,7 @@ impl Page {
             requests_in_flight: RwLock::default(),
             first_visit,
         };
-        Self::new(COMPUTER, Box::new(server), features)
+        Self::new(COMPUTER, Box::new(server), screens)
     }
 
     /// Connects the page with its node, once that has started.
@@ -333,11 +329,11 @@ impl Page {
         &self.server().home
     }
 
-    pub(crate) fn auth(&self) -> &Auth {
+    pub fn auth(&self) -> &Auth {
         &self.server().auth
     }
 
-    pub(crate) fn first_visit(&self) -> &FirstVisit {
+    pub fn first_visit(&self) -> &FirstVisit {
         &self.server().first_visit
     }
 
@@ -425,18 +421,14 @@ impl Page {
             self.save_settings();
         }
 
-        let permits = Arc::new(Semaphore::new(CONNECTIONS_MAX));
-        for listener in listeners {
-            let router = router(self.clone());
-            tasks.spawn(accept_connections(listener, router, Arc::clone(&permits)));
-        }
+        tasks.spawn(serve_loopback(listeners, router(self.clone())));
         Ok(())
     }
 }
 
 /// Binds both addresses of `localhost` on one port. A browser may try either first, and whoever had
 /// the other one would get our cookie.
-async fn bind_loopback(port: u16) -> io::Result<Vec<TcpListener>> {
+pub async fn bind_loopback(port: u16) -> io::Result<Vec<TcpListener>> {
     // The system picks a port that is free for IPv4, which may be taken for IPv6.
     const FREE_PORT_ATTEMPTS: usize = 16;
     let attempts = if port == 0 { FREE_PORT_ATTEMPTS } else { 1 };
@@ -463,43 +455,24 @@ fn is_port_taken(error: &io::Error) -> bool {
     )
 }
 
-/// Serves each connection of this computer's user in a task of its own, and refuses those of other
-/// users.
-async fn accept_connections(listener: TcpListener, router: Router, permits: Arc<Semaphore>) {
-    let mut connections = JoinSet::new();
-    loop {
-        let Ok(permit) = Arc::clone(&permits).acquire_owned().await else {
-            return;
-        };
-        let Ok((stream, _)) = listener.accept().await else {
-            tokio::time::sleep(Duration::from_millis(50)).await;
-            continue;
-        };
-
-        let router = router.clone();
-        connections.spawn(async move {
-            if allod_platform::caller::is_owner(&stream).await {
-                serve_connection(stream, router).await;
-            } else {
-                allod_platform::caller::refuse(stream);
-            }
-            drop(permit);
-        });
-
-        // Finished tasks would otherwise pile up in the set.
-        while connections.try_join_next().is_some() {}
-    }
+/// Serves the listeners of [`bind_loopback`] until it is dropped.
+pub async fn serve_loopback(listeners: Vec<TcpListener>, router: Router) {
+    let accept =
+        |listener: TcpListener| stream::poll_fn(move |task| listener.poll_accept(task).map(Some));
+    let incoming = stream::select_all(listeners.into_iter().map(accept));
+    let serve = |(stream, _)| serve_owner(stream, router.clone());
+    accept_connections(incoming, CONNECTIONS_MAX, pending::<()>(), serve).await;
 }
 
-async fn serve_connection(stream: TcpStream, router: Router) {
-    let _ = stream.set_nodelay(true);
-    let connection = http1::Builder::new()
-        .timer(TokioTimer::new())
-        .header_read_timeout(HEADER_TIMEOUT)
-        .serve_connection(TokioIo::new(stream), TowerToHyperService::new(router));
+/// Serves a connection of this computer's user, and refuses that of another.
+async fn serve_owner(stream: TcpStream, router: Router) {
+    if !allod_platform::caller::is_owner(&stream).await {
+        return allod_platform::caller::refuse(stream);
+    }
 
-    // A browser may close the connection at any time.
-    let _ = connection.await;
+    let _ = stream.set_nodelay(true);
+    let answer = |request| router.clone().oneshot(request).map(|Ok(response)| response);
+    serve_connection(stream, HEADER_TIMEOUT, pending::<()>(), answer).await;
 }
 
 /// Builds the router of the local port: all screens and the sign-in link, behind access control.

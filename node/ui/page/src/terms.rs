@@ -112,7 +112,7 @@ fn proposal_table(proposals: &[ProposalJson]) -> Table {
 
 /// Renders the form that proposes these terms to a company, if there is a company.
 async fn load_proposal_form(context: &PageContext, set: &TermsJson) -> Result<Html, PageError> {
-    let companies = context.page.features().addressees(context).await?;
+    let companies = context.addressees().await?;
     if companies.is_empty() {
         return Ok(Html::default());
     }

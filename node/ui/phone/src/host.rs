@@ -10,10 +10,7 @@ use std::{
 use allod_crypto::{Protection, Vault};
 use allod_handlers::{relay_backup, server::Api};
 use allod_messages::{Lang, Messages, msg};
-use allod_page::{
-    Phone,
-    framework::{BrowserInfo, Host, MoveSource, Notifications, Page, PhoneHost, Visit},
-};
+use allod_page::framework::{BrowserInfo, Host, MoveSource, Notifications, Page, PhoneHost, Visit};
 use allod_phone_environment::BROWSER;
 use allod_platform::{rng, sandbox::Stopped};
 use allod_protocol::{
@@ -43,7 +40,7 @@ use zeroize::Zeroizing;
 use crate::{
     browser, driver,
     home::{Settings, Stored},
-    node, push,
+    modules, node, push,
 };
 
 static PAGE: OnceLock<Page> = OnceLock::new();
@@ -107,7 +104,7 @@ pub async fn serve(
         creation_lock: AsyncMutex::default(),
         stored: AsyncMutex::new(stored),
     };
-    let page = PAGE.get_or_init(|| Page::new(BROWSER, Box::new(app), &Phone));
+    let page = PAGE.get_or_init(|| Page::new(BROWSER, Box::new(app), modules::install()));
 
     if let Some((home, store)) = ready {
         let started = node::start(home, store, page, started_by).await;

@@ -22,6 +22,7 @@ mod browser;
 mod driver;
 mod home;
 mod host;
+mod modules;
 mod node;
 mod push;
 

@@ -12,7 +12,7 @@ use allod_handlers::{
     devices, domain,
     relay_backup::{self, snapshot},
     relocation::{self, Device},
-    server::{Api, ApiError, Hooks, Host, Reply, Routes, input, internal_failure, path_excerpt},
+    server::{Api, ApiError, Host, Reply, Routes, input, internal_failure, path_excerpt},
 };
 use allod_page::framework::{Page, random_token};
 use allod_phone_environment::BROWSER;
@@ -55,7 +55,7 @@ use crate::{
     browser,
     driver::{self, Driver, Order},
     home::Home,
-    push,
+    modules, push,
 };
 
 /// An app has one node, from the moment at which it has a home.
@@ -135,12 +135,12 @@ pub async fn start(
         event_buffer,
         relays,
         stopping: node.stopping.subscribe(),
-        hooks: Hooks::default(),
+        modules: modules::LOGIC.to_vec(),
         extensions,
     });
 
     let node_routes = routes!("node", [status, examine, backup, download_relocation]);
-    let Routes { router, entries } = Routes::from([allod_handlers::routes(), node_routes]);
+    let Routes { router, entries } = Routes::of(&modules::LOGIC).merge(node_routes);
     let no_route = |uri: Uri| async move {
         ApiError::from(NodeRefusal::NoRoute {
             path: path_excerpt(&uri),

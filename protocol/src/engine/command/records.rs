@@ -9,10 +9,9 @@ use crate::{
         path::{FieldName, Path, RecordPath, Selector},
         postal::{self, Line},
     },
-    operations::{import, restore::early_resume},
+    operations::restore::early_resume,
     peer::{
         case::Case,
-        chosen_labels::ChosenLabels,
         relationship::{Freeze, Relationship},
         subject,
     },
@@ -20,12 +19,11 @@ use crate::{
     sharing::{delivery, flight, grant::Grant, lent_address, reassign},
     step::{
         command::{
-            self, Command, Consent, DeliveryObstacle, Direction, ImportPage, ImportedView,
-            LaterImports, PeerState, RecordRemoval, RecordSubject, RemovedField, SetItem, Ticket,
-            UndoneView, WrittenField,
+            self, AnyOutput, Command, DeliveryObstacle, Direction, PeerState, RecordRemoval,
+            RecordSubject, RemovedField, SetItem, Ticket, WrittenField,
         },
+        edit::Edit,
         job::{Job, ResealRound},
-        table::Key,
         tx::{StepResult, Tx},
     },
 };
@@ -88,53 +86,20 @@ impl EngineState {
         Ok(())
     }
 
-    /// Imports one page of items, and delivers the changes.
-    pub(super) fn import_page(
+    /// Runs an edit, and delivers its changes.
+    pub(super) fn run_edit(
         &mut self,
         tx: &mut Tx<'_>,
-        mut page: ImportPage,
-    ) -> StepResult<ImportedView> {
-        let items = std::mem::take(&mut page.items);
-        let mut settled = std::mem::take(&mut page.planned).into_iter();
-        let mut import = import::Import::begin(tx, page)?;
-        ChosenLabels::prefetch_named(tx, items.iter().filter_map(|item| item.about.as_ref()))?;
-        for item in items {
-            let outcome = import.import_item(tx, item, settled.next())?;
-            import.count_item(outcome);
-        }
+        edit: Box<dyn Edit>,
+    ) -> StepResult<AnyOutput> {
+        let (output, changes) = edit.run(tx)?;
 
-        let import::Imported {
-            view,
-            written,
-            removed: gone,
-            about,
-        } = import.finish(tx)?;
-        // New and emptied lines of an address must leave in one entry.
-        let mut marked = self.mark_changes(tx, &written, &about)?;
-        marked.extend(self.mark_removals(tx, &gone)?);
+        // All changes are marked before any is delivered, so that an address leaves in one entry.
+        let mut marked = self.mark_changes(tx, &changes.written, &changes.about)?;
+        marked.extend(self.mark_removals(tx, &changes.emptied)?);
+        self.withdraw_removed_fields(tx, changes.removed)?;
         self.deliver_marked(tx, marked)?;
-        Ok(view)
-    }
-
-    /// Undoes one page of an import, and delivers the changes.
-    pub(super) fn undo_import(
-        &mut self,
-        tx: &mut Tx<'_>,
-        import: &str,
-        consent: Consent,
-        after: Option<&Key>,
-        later: &LaterImports,
-    ) -> StepResult<UndoneView> {
-        let import::Undone {
-            view,
-            written,
-            removed: gone,
-        } = import::undo(tx, import, consent, after, later)?;
-        // The removals are delivered with all that is marked, so an address leaves in one entry.
-        let marked = self.mark_changes(tx, &written, &[])?;
-        self.withdraw_removed_fields(tx, gone)?;
-        self.deliver_marked(tx, marked)?;
-        Ok(view)
+        Ok(output)
     }
 
     /// Queues the removal of fields that stay in their history. Returns the grants that follow

@@ -717,15 +717,16 @@ fn a_holder_that_drops_what_ended_before_we_looked_at_the_clock_is_heard() {
 #[test]
 fn each_record_of_a_long_column_is_read_live_until_it_is_removed() {
     let (mut ours, mut peer) = one(PeerState::Paired);
-    let item = |number: usize| ImportItem {
-        about: Some(EVERYBODY.to_owned()),
-        ..ImportItem::new(
-            format!("transaction/{number}").parse().unwrap(),
-            vec![(FieldName::parse("amount").unwrap(), Value::text("1"))],
-        )
+    let item = |number: usize| command::SetItem {
+        path: format!("transaction/{number}/amount").parse().unwrap(),
+        explicit_type: None,
+        schema_type: None,
+        input: command::Input::Typed(Value::text("1")),
     };
-    ours.does(command::Import::new((0..600).map(item).collect(), "test"))
-        .unwrap();
+    let items: Vec<_> = (0..600).map(item).collect();
+    let about = |item: &command::SetItem| (item.path.record.clone(), EVERYBODY.to_owned());
+    let about = items.iter().map(about).collect();
+    ours.does(command::Set { items, about }).unwrap();
     let grant = lends_as(&mut ours, &peer, AMOUNT, Mode::Reference);
     let with = peer.ours;
 

@@ -97,7 +97,7 @@ impl Followers {
     }
 
     /// Whether any grant follows this field in all records of a kind.
-    pub(crate) fn is_column_followed(
+    pub fn is_column_followed(
         &mut self,
         tx: &Tx<'_>,
         kind: &Kind,

@@ -80,9 +80,9 @@ pub struct ImportProgress {
     pub import: Option<ImportId>,
     /// Short tags of the records matched so far. Two items match the same record only if they share
     /// an identifier.
-    pub(crate) matched_tags: HashSet<u64>,
+    pub matched_tags: HashSet<u64>,
     /// The records and customer numbers that the owner lets in although they were erased.
-    pub(crate) allowed: Vec<String>,
+    pub allowed: Vec<String>,
 }
 
 impl ImportProgress {
@@ -212,31 +212,6 @@ pub struct ImportView {
     pub changed: u64,
     /// When it was undone, if it was.
     pub undone: Option<Timestamp>,
-}
-
-/// The records that imports have changed or brought again, by their tags.
-#[derive(Debug, Default)]
-pub struct LaterImports(pub(crate) BTreeMap<[u8; 16], Vec<LaterEntry>>);
-
-/// An import that has changed a record, or brought it again.
-#[derive(Debug)]
-pub(crate) struct LaterEntry {
-    pub(crate) import: ImportId,
-    pub(crate) at: Timestamp,
-    /// The tags of the fields to which it brought the value that another import had changed them to.
-    pub(crate) repeated: Vec<[u8; 8]>,
-}
-
-impl LaterImports {
-    /// The imports of the record with this tag that are not older than `at`.
-    pub(crate) fn since(
-        &self,
-        record: [u8; 16],
-        at: Timestamp,
-    ) -> impl Iterator<Item = &LaterEntry> {
-        let entries = self.0.get(&record).into_iter().flatten();
-        entries.filter(move |entry| entry.at >= at)
-    }
 }
 
 /// What undoing a page of an import did.

@@ -51,7 +51,7 @@ impl Tx<'_> {
     ///
     /// # Errors
     /// [`StoreFault`], also if its pack is missing or does not open.
-    pub(crate) fn get_packed<T: Packed>(&self, key: &Key) -> StoreResult<Option<T>> {
+    pub fn get_packed<T: Packed>(&self, key: &Key) -> StoreResult<Option<T>> {
         let (_, pack) = self.covering_pack(&key_with_table_and_tag(key, T::PACKS, tag_of(key)))?;
         match pack.search(tag_of(key)) {
             Ok(index) => decode_member(&pack.members[index]).map(Some),
@@ -107,7 +107,7 @@ impl Tx<'_> {
 
     /// Reads up to `limit` rows that are stored in packs, in key order and strictly after `after`.
     /// `prefix` names their table, or one group of packs in it.
-    pub(crate) fn scan_packed<T: Packed>(
+    pub fn scan_packed<T: Packed>(
         &self,
         prefix: &Key,
         after: Option<&Key>,

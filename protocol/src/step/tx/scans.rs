@@ -50,7 +50,7 @@ impl Tx<'_> {
     }
 
     /// All rows under a prefix, with their keys.
-    pub(crate) fn scan_all<T: Coded>(&self, prefix: &Key) -> StoreResult<Vec<(Key, T)>> {
+    pub fn scan_all<T: Coded>(&self, prefix: &Key) -> StoreResult<Vec<(Key, T)>> {
         self.scan(prefix, None, usize::MAX)
     }
 
@@ -73,7 +73,7 @@ impl Tx<'_> {
     }
 
     /// Counts the rows under a prefix, and stops at `limit`.
-    pub(crate) fn count_up_to(&self, prefix: &Key, limit: usize) -> StoreResult<usize> {
+    pub fn count_up_to(&self, prefix: &Key, limit: usize) -> StoreResult<usize> {
         Ok(self.scan_raw(prefix, None, limit)?.len())
     }
 
@@ -89,7 +89,7 @@ impl Tx<'_> {
     }
 
     /// Whether there is a row under a prefix.
-    pub(crate) fn has_any(&self, prefix: &Key) -> StoreResult<bool> {
+    pub fn has_any(&self, prefix: &Key) -> StoreResult<bool> {
         Ok(self.count_up_to(prefix, 1)? > 0)
     }
 

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use allod_imports_engine::page::ImportPage;
 use allod_protocol::{
     model::{
         path::{FieldPath, Path, Selector},
@@ -9,9 +10,8 @@ use allod_protocol::{
     },
     operations::view,
     step::command::{
-        self, AskDirection, AskState, Command, Consent, ImportCounts, ImportItem, ImportPage,
-        ImportedView, Input, Lending, Mode, Page, PairingStage, SetItem, StatusView,
-        WordsComparison, downcast,
+        self, AskDirection, AskState, Command, Consent, ImportCounts, ImportItem, ImportedView,
+        Input, Lending, Mode, Page, PairingStage, SetItem, StatusView, WordsComparison, downcast,
     },
 };
 
@@ -194,7 +194,7 @@ impl Actors<'_> {
         let import = |dry_run| {
             let items = items.clone();
             let source = "meter.csv".to_owned();
-            command::Import {
+            allod_imports_engine::commands::Import {
                 page: ImportPage {
                     items,
                     source,

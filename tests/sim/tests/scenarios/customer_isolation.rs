@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use allod_imports_engine::commands::Import;
 use allod_protocol::{
     model::{
         path::{FieldName, Selector},
@@ -103,7 +104,7 @@ fn a_shop_with_fifty_customers_lends_a_column_and_each_sees_their_own_rows() {
         )
     };
     let items = (0..200).map(|number| record(number, number % 50)).collect();
-    world.run_ok(shop, command::Import::new(items, "till.csv"));
+    world.run_ok(shop, Import::new(items, "till.csv"));
     for customer in &customers {
         world.grant(shop, *customer, [AMOUNT]);
     }
@@ -112,7 +113,7 @@ fn a_shop_with_fifty_customers_lends_a_column_and_each_sees_their_own_rows() {
     let items = (200..250)
         .map(|number| record(number, number % 50))
         .collect();
-    world.run_ok(shop, command::Import::new(items, "till.csv"));
+    world.run_ok(shop, Import::new(items, "till.csv"));
     for (of, customer) in customers.into_iter().enumerate() {
         let mut own: Vec<String> = (0..5)
             .map(|round| format!("{of}: {}", of + 50 * round))

@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use allod_imports_engine::{commands::Import, page::ImportPage};
 use allod_protocol::{
     exchanges::{
         rights::{RequestId, RequestStep, Right, SendRequest},
@@ -16,7 +17,7 @@ use allod_protocol::{
     },
     peer::{chosen_labels::ChosenLabels, relationship::Relationship},
     step::{
-        command::{self, Consent, ImportItem, ImportPage, ImportProgress, ImportedView},
+        command::{Consent, ImportItem, ImportProgress, ImportedView},
         table::{Key, Table},
         tx::Tx,
     },
@@ -75,7 +76,7 @@ impl Shop {
             progress: ImportProgress::default().allowing(allowed),
             ..ImportPage::default()
         };
-        self.world.run_ok(self.shop, command::Import { page })
+        self.world.run_ok(self.shop, Import { page })
     }
 
     fn has(&self, path: &str) -> bool {

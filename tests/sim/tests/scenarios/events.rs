@@ -2,6 +2,10 @@
 
 use std::{collections::BTreeMap, time::Duration};
 
+use allod_imports_engine::{
+    commands::{Import, UndoImport},
+    page::ImportPage,
+};
 use allod_protocol::{
     model::{
         limits::RECORD_EVENTS_MAX,
@@ -9,7 +13,7 @@ use allod_protocol::{
         value::Value,
     },
     step::{
-        command::{self, Consent, EventKind, ImportItem, ImportPage, Mode, WatchEvent},
+        command::{self, Consent, EventKind, ImportItem, Mode, WatchEvent},
         table::Table,
     },
 };
@@ -134,12 +138,12 @@ fn import_payments(world: &mut World, node: NodeId, count: usize) -> String {
         consent: Consent::Given,
         ..ImportPage::default()
     };
-    let view = world.run_ok(node, command::Import { page });
+    let view = world.run_ok(node, Import { page });
     view.progress.import.unwrap().to_full_string()
 }
 
 fn undo(world: &mut World, node: NodeId, import: String) {
-    let undo = command::UndoImport {
+    let undo = UndoImport {
         import,
         consent: Consent::Given,
         after: None,

@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use allod_imports_engine::commands::Import;
 use allod_protocol::{
     dispatch::kinds::Body,
     model::{
@@ -258,7 +259,7 @@ fn a_refused_gift_can_be_removed_whole_and_nothing_else_goes_with_it() {
 
     world.run_ok(
         shop,
-        command::Import::new((0..120).map(item).collect(), "adverts.csv"),
+        Import::new((0..120).map(item).collect(), "adverts.csv"),
     );
     world.set(shop, "invoice/7/note", "buy more");
     world.grant_on(shop, alice, [TOTALS], GIFT);

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use allod_imports_engine::{commands::Import, page::ImportPage};
 use allod_protocol::{
     model::{
         limits::{LEASE_MAX, LEASE_MIN, PREVIEW_MAX_VALUES, SELECTORS_MAX},
@@ -12,8 +13,8 @@ use allod_protocol::{
     operations::view,
     step::{
         command::{
-            self, Consent, Delivery, Direction, GrantState, ImportItem, ImportPage, Mode,
-            OnMissingField, PurgeState,
+            self, Consent, Delivery, Direction, GrantState, ImportItem, Mode, OnMissingField,
+            PurgeState,
         },
         table::Table,
     },
@@ -646,7 +647,7 @@ fn what_an_import_corrects_reaches_whoever_follows_it() {
         consent: Consent::Given,
         ..ImportPage::default()
     };
-    world.run_ok(alice, command::Import { page });
+    world.run_ok(alice, Import { page });
     world.settle();
     assert_eq!(world.text(shop, alice, "contact/me/city"), "Paris");
 }
@@ -872,7 +873,7 @@ fn a_column_that_few_records_have_is_shown_before_it_is_lent() {
 
     for first in (0..2_200).step_by(200) {
         let items = (first..first + 200).map(item).collect();
-        world.run_ok(alice, command::Import::new(items, "bank.csv"));
+        world.run_ok(alice, Import::new(items, "bank.csv"));
     }
     assert_eq!(shown(&mut world, "transaction/*/note"), 1);
     assert_eq!(
@@ -890,7 +891,7 @@ fn each_column_of_an_import_reaches_whoever_follows_it() {
     let field = |name: &str, text: &str| (FieldName::parse(name).unwrap(), Value::text(text));
     let fields = vec![field("payee", "a bakery"), field("amount", "3.20")];
     let items = vec![ImportItem::new("transaction/1".parse().unwrap(), fields)];
-    world.run_ok(alice, command::Import::new(items, "bank.csv"));
+    world.run_ok(alice, Import::new(items, "bank.csv"));
     world.settle();
     assert_eq!(world.column(bank, alice, "transaction", "amount"), ["3.20"]);
 }
@@ -911,7 +912,7 @@ fn however_much_was_due_of_what_was_taken_back_the_rest_arrives() {
         )
     };
     let items = (0..2_000).map(item).collect();
-    world.run_ok(alice, command::Import::new(items, "bank.csv"));
+    world.run_ok(alice, Import::new(items, "bank.csv"));
     world.set(alice, "contact/me/city", "Lyon");
     world.revoke_fields(alice, bank, &["transaction/*/amount"]);
     world.start(bank);
@@ -1022,7 +1023,7 @@ fn all_of_a_column_that_is_lent_once_lies_ready_at_once() {
 
     for first in (0..2_000).step_by(200) {
         let items = (first..first + 200).map(amount).collect();
-        world.run_ok(alice, command::Import::new(items, "bank.csv"));
+        world.run_ok(alice, Import::new(items, "bank.csv"));
     }
 
     world.grant_with_view(alice, shop, &["transaction/*/amount"], mode(Mode::Once));

@@ -1,8 +1,12 @@
 //! Tests that importing a file changes no lent value without consent.
 
+use allod_imports_engine::{
+    commands::{Import, UndoImport},
+    page::ImportPage,
+};
 use allod_protocol::{
     model::{path::FieldName, value::Value},
-    step::command::{self, Consent, ImportItem, ImportPage, ImportedView, RecordIdentity},
+    step::command::{Consent, ImportItem, ImportedView, RecordIdentity},
 };
 use allod_sim::{World, network::NodeId};
 
@@ -41,7 +45,7 @@ fn import(
         consent,
         ..ImportPage::default()
     };
-    let view = world.run_ok(node, command::Import { page });
+    let view = world.run_ok(node, Import { page });
     world.settle();
     view
 }
@@ -118,7 +122,7 @@ fn a_newer_number_reaches_a_company_after_a_yes_and_an_old_one_is_taken_from_it(
 
     world.run_ok(
         alice,
-        command::UndoImport {
+        UndoImport {
             import: import_id,
             consent: Consent::Given,
             after: None,
@@ -144,7 +148,7 @@ fn whom_an_undone_import_had_brought_is_gone_at_the_company_too() {
     assert_eq!((view.counts.new, view.held_back.len()), (2, 0));
     assert_eq!(world.column(shop, alice, "contact", "phone").len(), 2);
 
-    let undo = |consent| command::UndoImport {
+    let undo = |consent| UndoImport {
         import: view.progress.import.unwrap().to_full_string(),
         consent,
         after: None,

@@ -3,6 +3,7 @@
 
 use std::time::Duration;
 
+use allod_imports_engine::{commands::Import, page::ImportPage};
 use allod_protocol::{
     model::{path::FieldName, refusal::Refusal, value::Value},
     operations::customer_list::{FinishLinking, Label, ListNumbersToLink, Renumber},
@@ -13,8 +14,7 @@ use allod_protocol::{
     },
     step::{
         command::{
-            self, Consent, ImportItem, ImportPage, ImportedView, PairingStage, RecordSubject,
-            WordsComparison,
+            self, Consent, ImportItem, ImportedView, PairingStage, RecordSubject, WordsComparison,
         },
         tx::StepError,
     },
@@ -132,7 +132,7 @@ impl Shop {
             source: "import:a.csv".into(),
             ..ImportPage::default()
         };
-        self.0.run_ok(self.1, command::Import { page })
+        self.0.run_ok(self.1, Import { page })
     }
 
     fn about(&self, record: &str) -> String {

@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
+use allod_imports_engine::commands::Import;
 use allod_protocol::{
     model::{path::FieldName, refusal::Code, value::Value},
     operations::view,
     step::{
-        command::{self, ImportItem, Mode},
+        command::{ImportItem, Mode},
         table::Table,
     },
 };
@@ -318,7 +319,7 @@ fn a_record_that_is_imported_again_reaches_whoever_missed_its_removal() {
     let import = |world: &mut World, text: &str| {
         let fields = vec![(FieldName::parse("amount").unwrap(), Value::text(text))];
         let items = vec![ImportItem::new("transaction/1".parse().unwrap(), fields)];
-        world.run_ok(alice, command::Import::new(items, "bank.csv"));
+        world.run_ok(alice, Import::new(items, "bank.csv"));
     };
     import(&mut world, "old");
     world.grant(alice, shop, ["transaction/*/amount"]);

@@ -4,18 +4,16 @@ use std::time::Duration;
 
 use allod_protocol::{
     back_office::{
-        api_keys::{RemoveKey, Scope, SecretHash, UseKey},
-        systems::{AddKey, ListDueWebhooks},
+        api_keys::{Scope, SecretHash},
+        systems::ListDueWebhooks,
     },
     exchanges::rights::{RequestStep, Right},
     model::{purpose::Purpose, refusal::Refusal},
     operations::review::{ALL, Approve, GIFTS, List, SYSTEMS},
     peer::{pairing::code::RemoveCode, relationship::Relationship},
-    step::{
-        command,
-        command::{PeerState, PersonView, PurgeState, ReadPeople, Usage},
-    },
+    step::command::{self, PeerState, PersonView, PurgeState, ReadPeople, Usage},
 };
+use allod_shop_engine::api_keys::{AddKey, RemoveKey, UseKey};
 use allod_sim::{
     World,
     connector::Connector,

@@ -12,7 +12,7 @@ use std::{
 };
 
 use allod_harness::{Gateway, Outcome, Postgres, free_port};
-use allod_protocol::back_office::mirror::DatabaseUrl;
+use allod_protocol::model::database::DatabaseUrl;
 use allod_store::postgres::{Database, DatabaseTarget, LeaseTiming, Secret, Shard};
 
 use crate::{

@@ -7,8 +7,8 @@ use allod_harness::{
 
 use super::BUTTON;
 use crate::{
-    ambiguous_tables::{BARE, CARD, amounts},
-    register::put,
+    household::register::put,
+    imports::ambiguous_tables::{BARE, CARD, amounts},
 };
 
 fn answered_checked_and_corrected(habits: u8, paid: &str) {
@@ -17,7 +17,11 @@ fn answered_checked_and_corrected(habits: u8, paid: &str) {
     browser.audits = true;
     let ana = world.person("ana");
     if browser.habits.french {
-        crate::insights::enter(&ana).submit("/settings", "/settings/language", "lang=fr");
+        crate::household::insights::enter(&ana).submit(
+            "/settings",
+            "/settings/language",
+            "lang=fr",
+        );
     }
     browser.go(ana.run("open")["url"].as_str().unwrap());
     let look = |name: &str| browser.audit_screen(&format!("table-{name}-{habits}"));

@@ -6,7 +6,7 @@ use allod_harness::{
 };
 use allod_tests::sample_bills::Invoice;
 
-use crate::{
+use crate::household::{
     bills::{ACCOUNT, OTHER_ACCOUNT, day, invoice},
     insights::bring_statement,
 };
@@ -106,7 +106,7 @@ fn a_bill_is_checked_corrected_paid_and_found() {
         std::fs::write(&file, bill.factur_x()).unwrap();
         ana.run(&format!("import {} --yes", file.display()));
     }
-    crate::insights::bring_recent_statement(&world, &ana, -2);
+    crate::household::insights::bring_recent_statement(&world, &ana, -2);
     browser.go("/documents");
     assert_eq!(
         browser.texts("tbody .tag"),

@@ -10,7 +10,7 @@ use allod_harness::{
 use allod_text::time_text::{parse_rfc3339, rfc3339};
 use serde_json::{Value, json};
 
-use crate::insights::{bring_statement, clock_at, enter};
+use crate::household::insights::{bring_statement, clock_at, enter};
 
 const NAME: &str = "contact/me/name";
 const SUBMIT: &str = "main form.stack .actions button";

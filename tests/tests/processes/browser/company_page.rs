@@ -7,7 +7,7 @@ use allod_harness::{
 };
 
 use super::{BUTTON, PASSPHRASE, RUNS};
-use crate::{company_page::customer, rights_answers::asks};
+use crate::shop::{company_page::customer, rights_answers::asks};
 
 #[test]
 fn a_shop_is_set_up_and_looks_after_its_customers_in_english() {

@@ -21,7 +21,11 @@ fn a_shop_asks_for_over_18_and_never_sees_the_birthday() {
         ana.run("set contact/me/birthday=1984-03-17 contact/me/postcode=69003 contact/me/country=France");
         let [counter, home] = [&shop, &ana].map(|node| {
             if browser.habits.french {
-                crate::insights::enter(node).submit("/settings", "/settings/language", "lang=fr");
+                crate::household::insights::enter(node).submit(
+                    "/settings",
+                    "/settings/language",
+                    "lang=fr",
+                );
             }
             browser.go(node.run("open --print")["url"].as_str().unwrap());
             browser

@@ -5,7 +5,7 @@ use allod_harness::{
     browser::{Browser, BrowserSetup},
 };
 
-use crate::register::put;
+use crate::household::register::put;
 
 #[test]
 fn unknown_payees_are_named_corrected_and_undone_in_both_languages() {

@@ -9,7 +9,7 @@ use allod_harness::{
 use serde_json::json;
 
 use super::RUNS;
-use crate::{
+use crate::shop::{
     counter::{customer_by_code, delivery_code, person_at},
     counter_codes::relay_of,
 };

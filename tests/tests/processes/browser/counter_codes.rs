@@ -104,7 +104,7 @@ fn a_shop_prints_a_code_and_a_person_lends_by_it_in_both_languages() {
         browser.audit_screen("code-withdrawn");
 
         // Her consent to the shop's relay is the second click.
-        let (_relay, url) = crate::counter_codes::relay_of(&world, &shop);
+        let (_relay, url) = crate::shop::counter_codes::relay_of(&world, &shop);
         let picture = world.directory().join("relay.png");
         shop.run(&format!(
             "code add --ask contact/me/street --purpose delivery --png {}",

@@ -57,7 +57,11 @@ impl Scenario {
         ana.run("set contact/me/street='8 rue des Glycines' contact/me/postcode=69003 contact/me/city=Lyon");
         let [counter, home] = [&shop, &ana].map(|node| {
             if browser.habits.french {
-                crate::insights::enter(node).submit("/settings", "/settings/language", "lang=fr");
+                crate::household::insights::enter(node).submit(
+                    "/settings",
+                    "/settings/language",
+                    "lang=fr",
+                );
             }
             browser.go(node.run("open --print")["url"].as_str().unwrap());
             browser
@@ -310,7 +314,7 @@ impl Scenario {
         }
         browser.wait_for_text("main", "https://cave.localhost/.well-known/allod.json");
         browser.audit_screen("shop-domain");
-        let file = crate::insights::enter(&self.shop)
+        let file = crate::household::insights::enter(&self.shop)
             .get("/shop/domain/allod.json")
             .body;
         assert_eq!(file, self.shop.run("admin domain")["file"]);

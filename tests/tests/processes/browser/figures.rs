@@ -11,7 +11,7 @@ use allod_harness::{
 };
 
 use super::BUTTON;
-use crate::insights::clock_at;
+use crate::household::insights::clock_at;
 
 /// Follows each figure and each bar. Returns their number, and those whose amount is not the total
 /// of their payments.

@@ -5,7 +5,7 @@ use allod_harness::{
     browser::{Browser, BrowserSetup},
 };
 
-use crate::{gifts::planted, insights::bring_statement};
+use crate::{gifts::planted, household::insights::bring_statement};
 
 #[test]
 fn a_gift_is_refused_and_then_accepted_from_today() {

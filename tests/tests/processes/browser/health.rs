@@ -5,7 +5,7 @@ use allod_harness::{
     browser::{Browser, BrowserSetup},
 };
 
-use crate::{health::first_export, register::put};
+use crate::{household::register::put, imports::health::first_export};
 
 #[test]
 fn a_dropped_export_leads_to_its_charts() {

@@ -8,7 +8,7 @@ use allod_harness::{
 use jiff::ToSpan;
 
 use super::RUNS;
-use crate::{
+use crate::household::{
     bills::{day, invoice},
     insights::{bring_statement, enter},
     letters::{RENT, tenant},

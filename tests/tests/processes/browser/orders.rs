@@ -107,7 +107,7 @@ fn she_sends_two_orders_and_takes_them_back_in_both_languages() {
         let mut shop = world.home(SHOP, "company");
         shop.listen = vec!["/ip4/203.0.113.7/tcp/0".to_owned()];
         shop.start();
-        let _relay = crate::counter_codes::relay_of(&world, &shop);
+        let _relay = crate::shop::counter_codes::relay_of(&world, &shop);
         let published = web.join("www/.well-known");
         let code = open_checkout(&shop, &published);
 

@@ -6,7 +6,7 @@ use allod_harness::{
     pair,
 };
 
-use crate::register::{BANK, inbox, mbox, public_list, put};
+use crate::household::register::{BANK, inbox, mbox, public_list, put};
 
 #[test]
 fn dropped_mail_leads_to_a_company_and_its_address() {
@@ -66,7 +66,7 @@ fn a_collected_file_that_was_given_up_is_shown_and_can_be_tried_again() {
     put(
         &world,
         "in/contacts.vcf",
-        &crate::reader_process::swelling_cards(3),
+        &crate::imports::reader_process::swelling_cards(3),
     );
     ana.run(&format!(
         "import folder add {}/in",

@@ -40,7 +40,11 @@ fn a_home_moves_by_a_code_and_then_by_a_file() {
 
         let one = start_browser();
         if one.habits.french {
-            crate::insights::enter(&ana).submit("/settings", "/settings/language", "lang=fr");
+            crate::household::insights::enter(&ana).submit(
+                "/settings",
+                "/settings/language",
+                "lang=fr",
+            );
         }
         one.go(ana.run("open --print")["url"].as_str().unwrap());
         one.go("/settings");

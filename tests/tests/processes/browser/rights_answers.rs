@@ -6,7 +6,7 @@ use allod_harness::{
 };
 
 use super::BUTTON;
-use crate::{
+use crate::shop::{
     customer_isolation::{file, invites},
     customer_linking::LIST,
     rights_answers::{asks, awaits, three},

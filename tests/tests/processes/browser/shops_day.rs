@@ -11,9 +11,11 @@ use serde_json::json;
 
 use super::BUTTON;
 use crate::{
-    counter::{customer_by_code, delivery_code},
     domain::beside_site,
-    gateway::parcels::Checkout,
+    shop::{
+        counter::{customer_by_code, delivery_code},
+        gateway::parcels::Checkout,
+    },
 };
 
 fn open_page(world: &World, shop: &Node) -> Browser {

@@ -27,7 +27,11 @@ fn a_person_chooses_terms_insists_on_them_and_lends() {
             !ana.items("request list").is_empty()
         });
         if browser.habits.french {
-            crate::insights::enter(&ana).submit("/settings", "/settings/language", "lang=fr");
+            crate::household::insights::enter(&ana).submit(
+                "/settings",
+                "/settings/language",
+                "lang=fr",
+            );
         }
 
         browser.go(ana.run("open")["url"].as_str().unwrap());

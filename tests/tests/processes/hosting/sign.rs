@@ -8,8 +8,8 @@ use allod_harness::{
 use serde_json::Value;
 
 use crate::{
-    counter_codes::relay_of,
     domain::{home, web},
+    shop::counter_codes::relay_of,
 };
 
 const VERSION: &str = "0123456789abcdef";

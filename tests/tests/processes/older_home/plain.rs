@@ -9,7 +9,7 @@ use std::fs;
 use allod_harness::{Engine, Node, World};
 
 use super::archive::{accept_restore, assert_is_taken_back, loan_of, take_turn, unpacked};
-use crate::{backup::restored, staff::Tablet};
+use crate::{backup::restored, shop::staff::Tablet};
 
 /// The address at which the two know each other. No [`World`] uses it.
 const HOST: &str = "127.5.0.1";

@@ -11,7 +11,7 @@ use data_encoding::BASE64;
 use standardwebhooks::Webhook;
 
 use super::archive::Archive;
-use crate::staff::Tablet;
+use crate::shop::staff::Tablet;
 
 /// Prints what its IMAP clients send, up to their login. Its argument is the port.
 const MAIL_SERVER: &str = r#"

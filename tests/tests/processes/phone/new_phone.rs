@@ -3,7 +3,7 @@
 use super::*;
 use crate::{
     devices::device,
-    insights::{enter, read},
+    household::insights::{enter, read},
 };
 
 /// Backs up at the shop's relay, and saves the recovery sheet. Returns its file.

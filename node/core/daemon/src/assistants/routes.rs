@@ -205,6 +205,6 @@ async fn agent_remove(api: Api, RemoveAgent { name }: RemoveAgent) -> Reply<Done
     .await?;
 
     sockets::update(&api)?;
-    super::summary::remove_unused(api).await;
+    super::summary_sweep::remove_unused(api).await;
     Ok(DoneJson::done())
 }

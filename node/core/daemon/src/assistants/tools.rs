@@ -41,7 +41,7 @@ use axum::{Extension, Json, Router, extract::State, http::Uri, routing::post};
 use itertools::Itertools;
 use serde::{Deserialize, Serialize};
 
-use super::{preferences, summary};
+use super::preferences;
 use crate::HasNode;
 
 /// Each ask stays in the log for good and may interrupt the person.
@@ -137,7 +137,7 @@ async fn call_tool(
 ) -> Result<Json<ToolAnswer>, ToolError> {
     require_typed_passphrase(&caller.api)?;
     locked(&caller.api.state::<ActiveAgents>().0).insert(caller.id);
-    summary::remove_unused(caller.api.clone()).await;
+    crate::assistants::summary_sweep::remove_unused(caller.api.clone()).await;
 
     let answer = match uri.path() {
         "/ask" => caller.ask(serde_json::from_slice(&body)?).await,
@@ -192,8 +192,15 @@ impl Caller {
             return Err(TOO_MANY);
         }
 
-        let summaries = summary::render_requested(&self.api, &paths).await?;
-        let sweep_lock = self.api.state::<summary::SweepLock>();
+        let summaries = match self.api.hook(|logic| logic.summaries) {
+            Some(write) => {
+                write(&self.api, preferences::from_api(&self.api).locale(), &paths).await?
+            }
+            None => Vec::new(),
+        };
+        let sweep_lock = self
+            .api
+            .state::<crate::assistants::summary_sweep::SweepLock>();
         let _guard = sweep_lock.0.lock().await;
         if !summaries.is_empty() {
             self.api.run(RenewSummaries(summaries)).await?;
@@ -329,7 +336,7 @@ impl Caller {
             }
         }
 
-        summary::remove_unused(self.api.clone()).await;
+        crate::assistants::summary_sweep::remove_unused(self.api.clone()).await;
         Ok(ToolAnswer::GivenBack { given_back: fields })
     }
 }

@@ -4,9 +4,8 @@
 //! limits here guard against mistakes, not attacks.
 
 use std::{
-    convert::Infallible,
+    io,
     path::Path,
-    pin::pin,
     sync::{Arc, OnceLock},
     time::Duration,
 };
@@ -19,22 +18,21 @@ use allod_platform::{
     local_socket::{self, Listener},
 };
 use allod_runtime::{
-    computer::COMPUTER,
-    failure::{Failure, NodeRefusal},
-    limits::{
-        CALLER_DEADLINE, CONNECTIONS_MAX, IMPORT_MAX_BYTES, REQUEST_HEAD_MAX_BYTES,
-        SHUTDOWN_TIMEOUT,
+    computer::{
+        COMPUTER,
+        server::{accept_connections, serve_connection},
     },
+    failure::{Failure, NodeRefusal},
+    limits::{CALLER_DEADLINE, CONNECTIONS_MAX, IMPORT_MAX_BYTES},
     log_limiter::LogLimiter,
+    system::wait_for_flag,
 };
 use axum::{Router, body::Body, http::Request, response::Response};
-use futures::FutureExt;
-use hyper::{body::Incoming, server::conn::http1, service::service_fn};
-use hyper_util::rt::{TokioIo, TokioTimer};
+use futures::{FutureExt, stream};
+use hyper::body::Incoming;
 use tokio::{
-    io::{AsyncRead, AsyncReadExt, AsyncWrite, AsyncWriteExt},
+    io::{AsyncReadExt, AsyncWriteExt},
     sync::{Notify, watch},
-    task::JoinSet,
     time::sleep,
 };
 
@@ -57,9 +55,6 @@ impl Default for ClientLimits {
         }
     }
 }
-
-/// The pause after a failed `accept`, which usually means that too many files are open.
-pub const ACCEPT_PAUSE: Duration = Duration::from_millis(10);
 
 /// The URL of the gateway, if the node has one.
 #[derive(Default)]
@@ -94,6 +89,15 @@ impl Socket {
         Arc::clone(&self.gone)
     }
 
+    async fn accept(&mut self) -> io::Result<local_socket::Stream> {
+        loop {
+            tokio::select! {
+                accepted = self.listener.accept() => return accepted,
+                () = self.gone.notified() => self.rebind(),
+            }
+        }
+    }
+
     /// Binds the socket again after its file was deleted. A failure is only logged.
     fn rebind(&mut self) {
         match Self::bind(self.path()) {
@@ -115,53 +119,38 @@ impl Socket {
 
 /// Answers the user `owner` until `stopping` says so, then gives open requests a moment to finish.
 pub async fn serve(
-    mut socket: Socket,
+    socket: Socket,
     owner: User,
     router: Router,
     limits: ClientLimits,
-    mut stopping: watch::Receiver<bool>,
+    stopping: watch::Receiver<bool>,
 ) {
-    let mut connections = JoinSet::new();
-    let mut accept_warnings = LogLimiter::default();
-    let mut other_user_warnings = LogLimiter::default();
-    loop {
-        let has_capacity = connections.len() < limits.connections_max;
-        let accepted = tokio::select! {
-            accepted = socket.listener.accept(), if has_capacity => accepted,
-            Some(_) = connections.join_next() => continue,
-            () = socket.gone.notified() => {
-                socket.rebind();
-                continue;
-            }
-            _ = stopping.wait_for(|stopping| *stopping) => break,
-        };
+    let incoming = stream::unfold(socket, |mut socket| async move {
+        let accepted = socket.accept().await;
+        Some((accepted, socket))
+    });
+    let mut warnings = LogLimiter::default();
+    let stop = wait_for_flag(stopping.clone());
 
-        let stream = match accepted {
-            Ok(stream) => stream,
-            Err(error) => {
-                if let Some(times) = accept_warnings.record_occurrence() {
-                    tracing::warn!(why = %error, times, "a caller could not be let in");
-                }
-                sleep(ACCEPT_PAUSE).await;
-                continue;
-            }
-        };
-
+    let serve = move |stream| {
         if local_socket::peer_user(&stream).as_ref() != Some(&owner) {
-            if let Some(times) = other_user_warnings.record_occurrence() {
+            if let Some(times) = warnings.record_occurrence() {
                 tracing::warn!(times, "a caller of another user was cut off");
             }
-            connections.spawn(reject_other_user(stream, limits));
-        } else {
-            let router = router.clone();
-            let answer = move |request| handle_request(request, router.clone(), limits);
-            connections.spawn(serve_connection(stream, limits, stopping.clone(), answer));
+            return reject_other_user(stream, limits).boxed();
         }
-    }
 
-    drop(socket);
-    let all_finished = async { while connections.join_next().await.is_some() {} };
-    let _ = tokio::time::timeout(SHUTDOWN_TIMEOUT, all_finished).await;
+        let router = router.clone();
+        let answer = move |request| handle_request(request, router.clone(), limits);
+        serve_connection(
+            stream,
+            limits.deadline,
+            wait_for_flag(stopping.clone()),
+            answer,
+        )
+        .boxed()
+    };
+    accept_connections(incoming, limits.connections_max, stop, serve).await;
 }
 
 /// The transport by which the daemon's own page calls the router.
@@ -196,33 +185,6 @@ async fn reject_other_user(mut stream: local_socket::Stream, limits: ClientLimit
         tokio::io::copy(&mut stream, &mut tokio::io::sink()).await
     };
     let _ = tokio::time::timeout(limits.deadline, exchange).await;
-}
-
-/// Answers the requests of one connection, until it ends or the node stops.
-pub async fn serve_connection<F: Future<Output = Response>>(
-    stream: impl AsyncRead + AsyncWrite + Unpin,
-    limits: ClientLimits,
-    mut stopping: watch::Receiver<bool>,
-    answer: impl Fn(Request<Incoming>) -> F,
-) {
-    let connection = http1::Builder::new()
-        .timer(TokioTimer::new())
-        // Nobody needs the `Date` header, and it can't be written if the clock jumps to
-        // before 1970.
-        .auto_date_header(false)
-        .header_read_timeout(limits.deadline)
-        .max_buf_size(REQUEST_HEAD_MAX_BYTES)
-        .serve_connection(
-            TokioIo::new(stream),
-            service_fn(move |request| answer(request).map(Ok::<_, Infallible>)),
-        );
-    let mut connection = pin!(connection);
-    tokio::select! {
-        // An error means that the client hung up or was too slow.
-        _ = connection.as_mut() => return,
-        _ = stopping.wait_for(|stopping| *stopping) => connection.as_mut().graceful_shutdown(),
-    }
-    let _ = connection.await;
 }
 
 /// Reads the body of a request, and passes both to the router.

@@ -185,7 +185,7 @@ async fn ask_detail(api: Api, request: ShowAsk) -> Reply<AskDetailJson> {
             }
             replace_address(&api, &ask, record, &mut values).await?;
         }
-        if let Some(preview) = api.host.hooks.preview {
+        for preview in api.hooks(|logic| logic.preview) {
             let asked = asked_selectors(&ask);
             preview(&api, OnMissingField::Skip, &asked, &mut values).await?;
         }
@@ -198,7 +198,7 @@ async fn ask_detail(api: Api, request: ShowAsk) -> Reply<AskDetailJson> {
     }
     detail.values = convert_all(values);
 
-    if let Some(describe) = api.host.hooks.describe_ask {
+    for describe in api.hooks(|logic| logic.describe_ask) {
         describe(&api, &ask, &mut detail).await?;
     }
 
@@ -321,7 +321,7 @@ async fn answer(
 ) -> Reply<GrantedJson> {
     let id = request.id;
     if proved.is_none()
-        && let Some(check) = api.host.hooks.before_unproved_answer
+        && let Some(check) = api.hook(|logic| logic.before_unproved_answer)
     {
         check(&api, &id).await?;
     }

@@ -340,7 +340,7 @@ async fn load_values(
         };
         values = api.output(read).await?;
     }
-    if let Some(add_computed) = api.host.hooks.preview {
+    for add_computed in api.hooks(|logic| logic.preview) {
         add_computed(api, OnMissingField::Skip, selectors, &mut values).await?;
     }
     Ok(values)
@@ -455,7 +455,7 @@ async fn tap(api: &Api, token: &str, request: &CheckIn) -> Reply<OwnCheckInView>
             .clone()
             .map_or(CheckInTerms::Default, CheckInTerms::Named)
     };
-    let answers = match api.host.hooks.before_lending {
+    let answers = match api.hook(|logic| logic.before_lending) {
         Some(supply) => Some(supply(api, &lend).await?),
         None => None,
     };

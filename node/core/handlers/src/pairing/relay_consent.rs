@@ -129,7 +129,7 @@ pub async fn allow_dialling(api: &Api, scanned: &Scanned, agreed: &[String]) -> 
         return Err(ask_for_consent(&new));
     }
 
-    if let Some(before_dialling) = api.host.hooks.before_dialling {
+    for before_dialling in api.hooks(|logic| logic.before_dialling) {
         before_dialling(api, scanned.addresses()).await;
     }
     Ok(())

@@ -321,7 +321,7 @@ async fn fields(api: Api, request: ReadFields) -> Reply<Items<FieldJson>> {
     }
 
     if from.is_none()
-        && let Some(read) = api.host.hooks.read
+        && let Some(read) = api.hook(|logic| logic.read)
         && let Some(fields) = read(&api, &paths).await?
     {
         return Ok(Items::single_page(fields));
@@ -411,7 +411,7 @@ async fn records(api: Api, request: ListRecords) -> Reply<Items<RecordJson>> {
 /// Handles `GET /v1/history`.
 async fn history(api: Api, request: ReadHistory) -> Reply<Items<FieldJson>> {
     let page = parse_page(request.limit, request.after)?;
-    if let Some(history) = api.host.hooks.history
+    if let Some(history) = api.hook(|logic| logic.history)
         && let Some(versions) = history(&api, &request.path).await?
     {
         let listing = page.select(versions, |view| view.version.to_string());
@@ -445,7 +445,7 @@ async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
         );
     }
 
-    let backup_until = match api.host.hooks.backup_until {
+    let backup_until = match api.hook(|logic| logic.backup_until) {
         Some(backup_until) => backup_until(&api).await.map(Time),
         None => None,
     };
@@ -459,7 +459,7 @@ async fn remove(api: Api, request: RemovePath) -> Reply<RemovedJson> {
 /// Removes the files, labels, names and copies that only removed records needed, of this kind or of
 /// any.
 pub async fn remove_traces(api: &Api, kind: Option<Kind>) -> Reply<()> {
-    if let Some(after_removal) = api.host.hooks.after_removal {
+    for after_removal in api.hooks(|logic| logic.after_removal) {
         after_removal(api, &kind).await?;
     }
     labels::forget_unused(api, kind.as_ref()).await

@@ -1,21 +1,16 @@
 //! The routes behind the screen of one peer: what goes on with it, and the values that a customer
 //! lends.
 
-use std::cmp::Reverse;
-
 use allod_api::{
-    ChosenOfferJson, DealingsJson, ListAgeChecks, PassOn, ReadLent, ReadLentJson, ReadValueJson,
-    ShowDealings, Time, to_texts,
+    DealingsJson, ListAgeChecks, PassOn, ReadLent, ReadLentJson, ReadValueJson, ShowDealings, Time,
+    to_texts,
 };
-use allod_finance::offer;
 use allod_protocol::{
-    exchanges::offers,
     model::{id::RelationshipId, path::Selector, purpose::Purpose, time::Timestamp},
     operations::{checks::ListChecks, peer_overview::ReadPeerOverview},
-    step::command::{self, Mode, Page, Usage},
+    step::command::{self, Mode, Usage},
 };
 use allod_text::{json, time_text};
-use futures::FutureExt;
 use jiff::tz::TimeZone;
 
 use crate::{
@@ -25,10 +20,6 @@ use crate::{
         input::{parse_purpose, require_purpose},
     },
 };
-
-/// A customer's choices are looked for among all standing offers, which are made for no single
-/// quote request, and among this many of the newest offers.
-const OFFERS_READ: usize = 200;
 
 pub fn routes() -> Routes {
     routes!(
@@ -43,52 +34,16 @@ pub fn routes() -> Routes {
 }
 
 /// Handles `GET /v1/peers/{name}/dealings`, which returns the asks, requests, terms and records of
-/// one peer. A company also gets the offers that this customer chose.
+/// one peer, and what the modules know of it.
 async fn dealings(api: Api, ShowDealings { name }: ShowDealings) -> Reply<DealingsJson> {
     // A customer who has just paired is shown with their records, unless those can't be linked now.
     let _ = link_queued(&api).await;
 
-    let dealings = api.output(ReadPeerOverview(name.clone())).await?.into();
-    let chosen = if api.is_company() {
-        load_chosen_offers(&api, name).boxed().await?
-    } else {
-        Vec::new()
-    };
-    Ok(DealingsJson { chosen, ..dealings })
-}
-
-/// Returns the company's offers that the customer `name` has chosen, the latest choice first.
-async fn load_chosen_offers(api: &Api, name: String) -> Reply<Vec<ChosenOfferJson>> {
-    let person = api.output(command::Peer { name: name.into() }).await?.id;
-    let page = Page {
-        limit: OFFERS_READ,
-        after: None,
-    };
-    let mut newest = api.output(offers::ListOffers(page)).await?;
-    if newest.next.is_some() {
-        // The page may lack some standing offers, so the complete list replaces those that it has.
-        newest
-            .items
-            .retain(|view| view.quote_request.is_some() || view.ended.is_some());
-        newest
-            .items
-            .extend(api.output(offers::ListStandingOffers).await?);
+    let mut dealings = api.output(ReadPeerOverview(name.clone())).await?.into();
+    for describe in api.hooks(|logic| logic.describe_dealings) {
+        describe(&api, name.clone(), &mut dealings).await?;
     }
-
-    let mut chosen = Vec::new();
-    for view in newest.items {
-        let Some(choice) = view.chosen_by.iter().find(|choice| choice.person == person) else {
-            continue;
-        };
-        chosen.push(ChosenOfferJson {
-            offer: view.id.to_full_string(),
-            file: offer::write(&view.offer),
-            name: view.offer.name,
-            at: Time(choice.at),
-        });
-    }
-    chosen.sort_by_key(|offer| Reverse(offer.at));
-    Ok(chosen)
+    Ok(dealings)
 }
 
 /// Handles `POST /v1/peers/{name}/read`, by which a company reads all that a customer lends for one

@@ -63,7 +63,7 @@ async fn list_rights(api: Api, request: ListRights) -> Reply<Items<RequestJson>>
         api.answer(rights::ListWaiting(page)).await?
     } else {
         let list = rights::ListRequests { ours, page };
-        match api.host.hooks.list_rights {
+        match api.hook(|logic| logic.list_rights) {
             Some(hook) => hook(&api, list).await?,
             None => api.answer(list).await?,
         }
@@ -74,7 +74,7 @@ async fn list_rights(api: Api, request: ListRights) -> Reply<Items<RequestJson>>
 
 /// Handles `GET /v1/rights/{id}`.
 async fn show_right(api: Api, ShowRight { id }: ShowRight) -> Reply<RequestJson> {
-    Ok(match api.host.hooks.show_right {
+    Ok(match api.hook(|logic| logic.show_right) {
         Some(hook) => hook(&api, &id).await?,
         None => api.output(rights::ShowRequest(id)).await?.into(),
     })

@@ -7,7 +7,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{EvidenceJson, GuessesJson, SameWord, UnlinkedJson};
-use allod_finance::payee::key;
 use allod_messages::{fields::ME, record_text::text_in};
 use allod_protocol::{
     exchanges::rights::path_covers,
@@ -22,6 +21,7 @@ use allod_search::{
     Index,
     links::{Lookup, phone_key},
 };
+use allod_text::names::key;
 use serde_json::Value;
 
 use crate::{

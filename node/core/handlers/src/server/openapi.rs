@@ -3,7 +3,7 @@
 //! [`draft_document`] gathers the schemas as the types declare them, and [`simplify`] rewrites them
 //! into the form that is served.
 
-mod simplify;
+pub mod simplify;
 
 use std::sync::Arc;
 

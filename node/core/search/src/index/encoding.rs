@@ -246,7 +246,7 @@ fn sortable_time(text: &str) -> u64 {
 
 /// An encoded record.
 #[derive(Clone, Copy)]
-pub(super) struct EncodedRecord<'a>(&'a [u8]);
+pub struct EncodedRecord<'a>(&'a [u8]);
 
 impl<'a> EncodedRecord<'a> {
     /// The record at the beginning of these bytes, unless they are empty.
@@ -280,7 +280,7 @@ impl<'a> EncodedRecord<'a> {
         giver.copied().map(RelationshipId::from_bytes)
     }
 
-    pub(super) fn id(self) -> &'a [u8] {
+    pub fn id(self) -> &'a [u8] {
         take_text(&mut self.after_header()).unwrap_or_default()
     }
 
@@ -299,7 +299,7 @@ impl<'a> EncodedRecord<'a> {
     }
 
     /// The fields that do not await acceptance.
-    pub(super) fn accepted_fields(self) -> impl Iterator<Item = Field<'a>> {
+    pub fn accepted_fields(self) -> impl Iterator<Item = Field<'a>> {
         self.fields().filter(|field| !field.awaits_acceptance)
     }
 
@@ -360,7 +360,7 @@ impl<'a> EncodedRecord<'a> {
 /// One field of a [`EncodedRecord`]. Its texts are UTF-8, which is checked only where they are
 /// shown ([`as_str`]).
 #[derive(Clone, Copy)]
-pub(super) struct Field<'a> {
+pub struct Field<'a> {
     pub name: &'a [u8],
     pub value_type: Type,
     pub awaits_acceptance: bool,
@@ -447,6 +447,6 @@ fn take_text<'a>(rest: &mut &'a [u8]) -> Option<&'a [u8]> {
 }
 
 /// A text of a record, which was encoded from a `str`.
-pub(super) fn as_str(text: &[u8]) -> &str {
+pub fn as_str(text: &[u8]) -> &str {
     std::str::from_utf8(text).unwrap_or_default()
 }

@@ -64,8 +64,8 @@ impl Index {
             return Self::build(system, owner).await;
         }
 
-        // Freeing the books takes too long for the engine's thread, so a step only marks them.
-        index.books.take_if(|_| index.are_books_stale);
+        // Freeing what is stale takes too long for the engine's thread, so a step only marks it.
+        index.derived.retain(|cached| !cached.is_stale);
         Ok(index)
     }
 

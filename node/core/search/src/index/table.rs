@@ -53,11 +53,11 @@ impl Clone for RecordPage {
 /// The pages of a [`Table`]. A clone is a snapshot, which shares each page until the table changes
 /// it.
 #[derive(Clone, Default)]
-pub(super) struct Pages(Vec<Arc<RecordPage>>);
+pub struct Pages(Vec<Arc<RecordPage>>);
 
 impl Pages {
     /// All records, in no particular order.
-    pub(super) fn records(&self) -> impl Iterator<Item = EncodedRecord<'_>> {
+    pub fn records(&self) -> impl Iterator<Item = EncodedRecord<'_>> {
         self.0
             .iter()
             .flat_map(|page| page.records().map(|(_, record)| record))
@@ -94,7 +94,7 @@ impl Pages {
     }
 
     /// Visits each record in the order of ids, without the values of gifts that are not accepted.
-    pub(super) fn for_each_row(&self, visit: &mut dyn FnMut(&Row)) {
+    pub fn for_each_row(&self, visit: &mut dyn FnMut(&Row)) {
         // They are sorted in reverse, so that the list can shrink from its end while the visitor's
         // own grows.
         let mut records = Vec::with_capacity(self.records().count());

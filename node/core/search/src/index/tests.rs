@@ -1,7 +1,5 @@
 //! Tests search, lists and look-ups on records that are put by hand.
 
-use std::borrow::Cow;
-
 use allod_protocol::{
     model::{
         time::Timestamp,
@@ -11,9 +9,12 @@ use allod_protocol::{
 };
 use serde_json::json;
 
-use super::{encoding::TEXT_MAX_BYTES, links::Lookup, *};
-
-const GIVER: RelationshipId = RelationshipId::from_bytes([1; 16]);
+use super::{
+    encoding::TEXT_MAX_BYTES,
+    fixtures::{GIVER, field, index_of, record, waiting},
+    links::Lookup,
+    *,
+};
 
 #[test]
 fn words_are_found_by_their_beginning_without_accents_and_only_as_they_are_now() {
@@ -282,64 +283,6 @@ fn unlinked_records_are_looked_up_by_phrase_words_and_phone() {
 }
 
 #[test]
-fn the_books_are_made_again_only_for_a_change_that_they_show() {
-    let paid = [
-        ("date", "2026-01-05"),
-        ("amount", "-3"),
-        ("description", "CB GRANDVAL"),
-    ];
-    let mut answer = record("transaction/1", &paid);
-    answer
-        .fields
-        .iter_mut()
-        .for_each(|field| field.source = "import:Grandval/orders.csv");
-    let mut index = Index::new("");
-    index.upsert(&answer);
-    let mut are_kept = |change: ScannedRecord<'_>| {
-        let before = index.books();
-        index.upsert(&change);
-        Arc::ptr_eq(&before, &index.books())
-    };
-    assert!(are_kept(record(
-        "request/1",
-        &[("who", "Ondelle"), ("state", "draft")]
-    )));
-    assert!(are_kept(record("contact/friend", &[("name", "Bo")])));
-    assert!(are_kept(record("company/ondelle", &[("name", "Ondelle")])));
-    assert!(!are_kept(record(
-        "company/ondelle_removed",
-        &[("removed", "[]")]
-    )));
-    assert!(are_kept(waiting(record("transaction/given-1", &paid))));
-    assert!(!are_kept(record("transaction/given-1", &paid)));
-    assert!(!are_kept(record("request/2", &[("who", "Grandval")])));
-    assert!(are_kept(record(
-        "request/2",
-        &[("who", "Grandval"), ("state", "sent")]
-    )));
-    assert!(!are_kept(record("contact/me", &[("name", "Ana")])));
-    let in_lyon = [("city", "Lyon"), ("name", "Ana")];
-    assert!(are_kept(record("contact/me", &in_lyon)));
-    let in_france = [("country", "FR"), ("name", "Ana")];
-    assert!(!are_kept(record("contact/me", &in_france)));
-    assert!(!are_kept(record("transaction/1", &[])));
-}
-
-#[test]
-fn books_that_are_being_made_keep_their_snapshot_while_the_index_changes() {
-    let mut index = index_of(&[("transaction/1", &[("date", "2026-01-05"), ("amount", "-3")])]);
-    let earlier = index.lazy_books();
-    index.upsert(&record(
-        "transaction/2",
-        &[("date", "2026-01-06"), ("amount", "-4")],
-    ));
-    assert_eq!(
-        [earlier.get(), index.books()].map(|books| books.payments.len()),
-        [1, 2]
-    );
-}
-
-#[test]
 fn only_what_a_giver_adds_after_the_delivery_is_late() {
     let names = ["number", "total", "iban", "due"].map(|name| (name, "7"));
     let mut invoice = record("invoice/given-1", &names);
@@ -482,51 +425,6 @@ fn a_huge_answer_takes_bounded_room_and_its_short_values_still_count() {
         index.field_text("note/given-299", "amount").as_deref(),
         Some("12")
     );
-}
-
-fn field(name: &str, value: Value) -> ScannedField<'_> {
-    ScannedField {
-        name,
-        value: Cow::Owned(value),
-        at: Timestamp::from_millis(0),
-        source: "typed",
-        awaits_acceptance: false,
-    }
-}
-
-pub(super) fn record<'a>(path: &'a str, fields: &[(&'a str, &str)]) -> ScannedRecord<'a> {
-    let (kind, id) = path.split_once('/').unwrap();
-    let fields = fields
-        .iter()
-        .map(|(name, text)| field(name, Value::text(*text)))
-        .collect();
-    ScannedRecord {
-        kind,
-        id,
-        fields,
-        is_linked: false,
-        customer: None,
-        giver: None,
-    }
-}
-
-fn waiting(mut record: ScannedRecord<'_>) -> ScannedRecord<'_> {
-    record
-        .fields
-        .iter_mut()
-        .for_each(|field| field.awaits_acceptance = true);
-    ScannedRecord {
-        giver: Some(GIVER),
-        ..record
-    }
-}
-
-fn index_of(records: &[(&str, &[(&str, &str)])]) -> Index {
-    let mut index = Index::new("");
-    records
-        .iter()
-        .for_each(|(path, fields)| index.upsert(&record(path, fields)));
-    index
 }
 
 fn paths(index: &Index, text: &str) -> Vec<String> {

@@ -10,7 +10,7 @@ use std::{
     time::Duration,
 };
 
-use allod_protocol::back_office::mirror::{DatabaseName, DatabaseUrl};
+use allod_protocol::model::database::{DatabaseName, DatabaseUrl};
 use rustls::{
     ClientConfig, RootCertStore, client::danger::ServerCertVerifier, crypto::CryptoProvider,
 };
@@ -20,8 +20,7 @@ use tokio_postgres::{
 };
 use zeroize::Zeroizing;
 
-use super::fault::Fault;
-use super::root_file::RootFileVerifier;
+use super::{fault::Fault, root_file::RootFileVerifier};
 
 /// Longest URL: enough for many hosts and a token as the password.
 const URL_MAX_BYTES: usize = 8_192;

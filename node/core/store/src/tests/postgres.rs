@@ -20,7 +20,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_protocol::back_office::mirror::DatabaseUrl;
+use allod_protocol::model::database::DatabaseUrl;
 use tempfile::TempDir;
 
 use self::server::{Server, Sql};

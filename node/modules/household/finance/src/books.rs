@@ -26,7 +26,7 @@ use crate::{
     offer::HourRange,
     owner::Owner,
     pairing::duplicates::visit_originals,
-    payee::{self, boilerplate::Boilerplates, means::MeansByPayee},
+    payee::{boilerplate::Boilerplates, means::MeansByPayee},
     payment::Payment,
     readings::{self, MeterReading, Usage},
     refunds,
@@ -321,7 +321,7 @@ fn add_own_contact(owner: &mut Owner, contact: &Row) {
 
 /// Whether an `account` record names the owner as its holder, or names no holder.
 fn is_held_by(owner: &Owner, account: &Row) -> bool {
-    let holder = payee::key(account.text("holder"));
+    let holder = allod_text::names::key(account.text("holder"));
     let words: Vec<&str> = holder.split_whitespace().collect();
     words.is_empty() || (0..words.len()).any(|start| owner.match_name(&words[start..]).is_some())
 }

@@ -20,22 +20,16 @@ use allod_protocol::model::{
     value::Scalar,
 };
 use allod_runtime::country;
-use allod_text::time_text::{from_jiff, to_jiff};
+use allod_text::{
+    answers::{AGE_BANDS, MONTHLY_MAX, NO_CURRENCY, YEARLY_MAX_KWH},
+    time_text::{from_jiff, to_jiff},
+};
 use jiff::{Span, civil::Date, tz::TimeZone};
 use rust_decimal::{Decimal, RoundingStrategy, prelude::ToPrimitive};
 use strum::IntoStaticStr;
 
 use crate::{Books, Payment, covered_share, readings::MeterReading};
 
-/// The lower ends of the age bands.
-pub const AGE_BANDS: [i16; 6] = [0, 18, 26, 35, 50, 65];
-/// The highest yearly consumption that is reported, in kWh. Above it, few homes would share a
-/// value.
-pub const YEARLY_MAX_KWH: i64 = 20_000;
-/// The highest monthly amount that is reported.
-pub const MONTHLY_MAX: i64 = 10_000;
-/// The ISO 4217 code for "no currency", which is used if the statements name none.
-pub const NO_CURRENCY: &str = "XXX";
 /// The steps to which the answers are rounded.
 const YEARLY_STEP_KWH: i64 = 500;
 const NIGHT_SHARE_STEP_PERCENT: i64 = 10;

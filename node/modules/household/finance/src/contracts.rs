@@ -5,7 +5,6 @@
 //! account go on well past the day of its next payment.
 
 pub(crate) mod changes;
-mod rhythm;
 mod series;
 #[cfg(test)]
 mod tests;
@@ -16,9 +15,10 @@ use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use self::series::{Evidence, Series};
-pub use self::{changes::DebitChange, rhythm::Rhythm, series::is_within_percent};
+pub use self::{changes::DebitChange, series::is_within_percent};
 use super::Payment;
 use crate::{coverage::IN_USE_DAYS, payee::category::OTHER};
+pub use allod_text::rhythm::Rhythm;
 
 /// A contract has ended if the statements continue for more than this many days after a missed
 /// payment.

@@ -8,11 +8,12 @@ use std::{
 };
 
 use allod_api::Means;
+use allod_text::names::key;
 use itertools::Itertools;
 use serde::Deserialize;
 
 use super::owner::Owner;
-use crate::payee::{PaymentTexts, key};
+use crate::payee::PaymentTexts;
 
 type WordSet = HashSet<String>;
 

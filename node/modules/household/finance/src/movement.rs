@@ -24,7 +24,7 @@ use super::{
     owner::Owner,
     parse_amount, parse_day,
 };
-use crate::payee::{self, Payee, PaymentTexts, boilerplate::Boilerplates};
+use crate::payee::{Payee, PaymentTexts, boilerplate::Boilerplates};
 
 /// The most currencies, since each gets its own sums and chart. The person's rows and companies'
 /// rows count separately.
@@ -103,7 +103,7 @@ impl Movement {
 
     /// Whether this company listed it, or its payee has a word of the company's name.
     pub(super) fn is_from(&self, company: &str) -> bool {
-        let name = payee::key(company);
+        let name = allod_text::names::key(company);
         let is_named = |payee: &Arc<Payee>| {
             payee
                 .key

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use allod_text::{account::compact_reference, address, row::truncate_label};
+use allod_text::{account::compact_reference, address, names::key, row::truncate_label};
 
-use crate::payee::{brands::Country, key};
+use crate::payee::brands::Country;
 
 /// The length of the shortest IBAN. A shorter number may appear in a label by chance.
 const IBAN_MIN: usize = 15;

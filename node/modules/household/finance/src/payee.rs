@@ -18,8 +18,6 @@ mod tests;
 pub mod trades;
 mod words;
 
-use unicode_normalization::{UnicodeNormalization, char::is_combining_mark};
-
 pub use self::guess::{Guess, PaymentTexts, TYPE_FIELDS};
 
 /// The counterparty of a payment.
@@ -59,29 +57,6 @@ impl Payee {
     pub fn is_charge(&self) -> bool {
         self.kind == Kind::Charge
     }
-}
-
-/// Normalises a text to lowercase, without accents, and with one space between its words.
-#[must_use]
-pub fn key(name: &str) -> String {
-    let unaccented: String = match name.is_ascii() {
-        true => name.to_ascii_lowercase(),
-        false => name
-            .to_lowercase()
-            .nfd()
-            .filter(|letter| !is_combining_mark(*letter))
-            .collect(),
-    };
-
-    if unaccented.chars().all(char::is_alphanumeric) {
-        return unaccented;
-    }
-
-    unaccented
-        .split(|letter: char| !letter.is_alphanumeric())
-        .filter(|word| !word.is_empty())
-        .collect::<Vec<_>>()
-        .join(" ")
 }
 
 /// The payee that a payment's two fields name. Cash and cheques have none.

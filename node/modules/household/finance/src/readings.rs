@@ -7,14 +7,14 @@ mod timed;
 
 use std::collections::{BTreeMap, HashMap};
 
-use allod_text::{row::Row, time_text::add_days, vocabulary::direction_of};
+use allod_text::{names::key, row::Row, time_text::add_days, vocabulary::direction_of};
 use jiff::{Timestamp, civil::Date, tz::TimeZone};
 use rust_decimal::Decimal;
 
-pub use self::timed::MeterReading;
 use self::timed::{DayCounts, Interval, MeterDay};
 use super::{DAY_SECONDS, parse_amount, parse_day};
-use crate::payee::key;
+
+pub use self::timed::MeterReading;
 
 /// The shortest day, when clocks go forward.
 const SHORT_DAY_SECONDS: i64 = 23 * 3_600;
@@ -352,8 +352,9 @@ fn daily_share(amount: Decimal, day_index: i64, days: i64) -> Decimal {
 
 #[cfg(test)]
 mod tests {
-    use super::*;
     use allod_text::row::Cell;
+
+    use super::*;
 
     const TODAY: Date = jiff::civil::date(2026, 12, 25);
 

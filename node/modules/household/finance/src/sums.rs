@@ -19,7 +19,7 @@ use rust_decimal::Decimal;
 use strum::VariantArray;
 
 use super::{Books, FUTURE, OWN_TRANSFER, Payment, REPAID};
-use crate::payee::{self, category};
+use crate::payee::category;
 
 /// The category of all income.
 pub const INCOME: &str = "income";
@@ -508,10 +508,13 @@ impl Books {
         }
 
         // The spaces make sure that only whole words match.
-        let words = format!(" {} ", payee::key(self.corrections.display_name(name)));
+        let words = format!(
+            " {} ",
+            allod_text::names::key(self.corrections.display_name(name))
+        );
         let keyed = self
             .payees()
-            .map(|name| (format!(" {} ", payee::key(name)), name));
+            .map(|name| (format!(" {} ", allod_text::names::key(name)), name));
         let found: Vec<_> = keyed.filter(|(key, _)| key.contains(&words)).collect();
 
         let is_exact = found.iter().any(|(key, _)| *key == words);

@@ -1,14 +1,13 @@
 //! The route `/v1/answers`, which lists the computed answers.
 
 use allod_api::{ComputedAnswerJson, Items, ListComputedAnswers};
-use allod_handlers::{
-    computed,
-    server::{Api, Reply, Routes},
-};
+use allod_handlers::server::{Api, Reply, Routes};
 use allod_protocol::model::{relay::ComputedAnswer, value::Scalar};
 use allod_text::json::scalar_to_json;
 use jiff::civil::Date;
 use strum::IntoEnumIterator;
+
+use crate::computed;
 
 pub fn routes() -> Routes {
     routes!("answers", [computed_answers])

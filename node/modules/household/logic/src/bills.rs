@@ -24,5 +24,4 @@ mod views;
 #[cfg(test)]
 mod tests;
 
-pub(crate) use allod_handlers::bills::document;
-use allod_handlers::bills::{debts, instalments, payment_matching, transaction};
+pub(crate) use allod_bills::document;

@@ -12,7 +12,6 @@ use std::{
 use allod_api::{CollectedStatementJson, OwedJson};
 use allod_finance::Books;
 use allod_handlers::{
-    books::books,
     index::with_index,
     server::{
         Api, Reply,
@@ -23,6 +22,8 @@ use allod_protocol::model::{codec::Coded, time::Timestamp};
 use allod_search::Index;
 use serde::{Deserialize, Serialize};
 use tokio::sync::Mutex;
+
+use crate::books::{books, cache::books_without};
 
 /// The collected statements that the person accepted, by their [`statement_id`], each with the time
 /// of that answer. It does not cover what a file of the same name brings later.
@@ -75,7 +76,7 @@ impl BelievedBooks {
         }
 
         let is_awaited = |record: &str| awaited_file(record).is_some();
-        let books = (!awaited.is_empty()).then(|| Arc::new(index.books_without(is_awaited)));
+        let books = (!awaited.is_empty()).then(|| Arc::new(books_without(index, is_awaited)));
         Self {
             accepted,
             awaited,

@@ -5,7 +5,7 @@ pub(crate) mod corrections;
 pub mod directory;
 pub mod directory_files;
 pub(crate) mod edits;
-pub(crate) mod lookup;
+pub mod lookup;
 pub(crate) mod mail_senders;
 mod payee_summary;
 pub(crate) mod peer_cache;

@@ -7,10 +7,7 @@
 use std::collections::HashMap;
 
 use allod_api::{CONTRACT_NAME_MAX, ContractPeriod, CorrectContract};
-use allod_finance::{
-    Books,
-    contracts::{Contract, Rhythm},
-};
+use allod_finance::{Books, contracts::Contract};
 use allod_handlers::{
     index::with_index,
     server::{Api, Reply, bad_parameter, rows::short_digest},
@@ -20,7 +17,7 @@ use allod_protocol::{
     model::{path::Kind, value::Value},
 };
 use allod_search::Index;
-use allod_text::{time_text::days_between, untrusted::plain};
+use allod_text::{rhythm::Rhythm, time_text::days_between, untrusted::plain};
 use itertools::Itertools;
 use jiff::{Span, civil::Date};
 use rust_decimal::Decimal;

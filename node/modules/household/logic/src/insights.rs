@@ -1,6 +1,6 @@
 //! Sums of what the person spent and used, contracts, and SQL queries.
 
-pub(crate) mod contracts;
+pub mod contracts;
 pub mod duplicates;
 mod health;
 mod names;

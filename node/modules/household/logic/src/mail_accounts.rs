@@ -29,7 +29,7 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 
 /// A check that changes nothing but the time is written at most this often.
-const LAST_READ_PRECISION: Duration = Duration::from_secs(60);
+const LAST_READ_PRECISION: Duration = Duration::from_mins(1);
 
 /// The stored row.
 #[derive(Clone, Default, PartialEq, Serialize, Deserialize)]

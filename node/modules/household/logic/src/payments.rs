@@ -17,7 +17,7 @@ use allod_handlers::{
     index::with_index,
     server::{Api, Reply, Routes, bad_parameter, parse_page},
 };
-use allod_messages::insights::decimal_text;
+use allod_household_wording::insights::decimal_text;
 use allod_protocol::model::refusal::Code;
 use allod_runtime::failure::NodeRefusal;
 use allod_search::{Index, NumberSearch};

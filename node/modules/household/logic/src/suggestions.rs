@@ -10,6 +10,7 @@ use allod_api::{
     CompanyJson, Day, ShowSuggestions, SuggestionJson, SuggestionsJson, YEARLY_KWH_RANGE,
     is_shared_sender,
 };
+use allod_bills::document::{Document, DocumentOrigin, OTHER};
 use allod_formats::import::{document::Details, mail::is_no_reply};
 use allod_handlers::{
     index::with_index,
@@ -23,7 +24,6 @@ use rust_decimal::{Decimal, prelude::ToPrimitive};
 use crate::{
     bills::{
         details::load_details,
-        document::{Document, DocumentOrigin, OTHER},
         listing::{ListedDocument, load_listing},
     },
     companies::lookup,

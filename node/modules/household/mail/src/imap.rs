@@ -29,10 +29,7 @@ use self::{
     connection::Connection,
     value::{FetchResponse, parse_number, quote, strip_prefix_ignore_case},
 };
-pub use self::{
-    folder::{Folder, Role},
-    summary::MailSummary,
-};
+pub use self::{folder::Folder, summary::MailSummary};
 use crate::{
     Account, Error, LoginRefusal, Password, Security,
     limits::{
@@ -42,6 +39,7 @@ use crate::{
     smtp::with_crlf,
     tls,
 };
+pub use allod_text::mail_folder::Role;
 
 /// The codes of RFC 5530 with which a server refuses a name or a password.
 const CREDENTIALS_CODES: [&str; 3] = [

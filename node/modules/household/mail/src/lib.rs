@@ -16,8 +16,9 @@ mod tls;
 pub use self::{
     account::{Account, Password, Security, Server, Service, is_address, is_user_name},
     error::{Error, LoginRefusal},
-    imap::{Folder, FolderStatus, Imap, MailSummary, Role},
+    imap::{Folder, FolderStatus, Imap, MailSummary},
     limits::BATCH_MAX,
     smtp::{Smtp, send},
     tls::is_certificate_bundle,
 };
+pub use allod_text::mail_folder::Role;

@@ -15,7 +15,6 @@ mod budget;
 mod calendar;
 mod camt;
 mod cell_parsing;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod confined;
 mod country;
 mod csv;
@@ -32,17 +31,12 @@ mod green_button;
 pub mod health;
 mod json;
 pub mod limits;
-#[cfg_attr(
-    target_arch = "wasm32",
-    expect(dead_code, reason = "a phone reads no mail")
-)]
 pub mod mail;
 mod mail_fields;
 mod markup;
 mod mt940;
 mod names;
 mod ofx;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod opening;
 mod power;
 mod qif;

@@ -62,10 +62,6 @@ fn decode_text(part: MessagePart<'_>) -> Option<String> {
 }
 
 /// A part's media type in lower case, such as `application/pdf`.
-#[cfg_attr(
-    target_arch = "wasm32",
-    expect(dead_code, reason = "a phone reads no mail")
-)]
 pub(crate) fn media_type(part: MessagePart<'_>) -> String {
     let declared = part.content_type().map(|content_type| {
         format!(

@@ -8,7 +8,6 @@ mod contradictions;
 pub mod number;
 mod originals;
 mod own_card;
-mod pairing;
 mod table_maps;
 mod unknown_customers;
 mod writing;
@@ -18,15 +17,15 @@ use std::{collections::BTreeSet, sync::Arc};
 use allod_api::{
     DOCUMENT_KIND, ImportFile, ImportJson, ImportedJson, Items, ListImports, STORED_FILE_MAX_BYTES,
     SkippedJson, UndoImport, UndoneJson, WAITING_DOCUMENT_KIND,
+    export_layout::is_original,
     file_format::Format,
     table::{TableMap, Understood},
 };
-use allod_formats::{
-    export,
-    import::{self, Hints, ImportError, Imported, Position, Reason, Records, Skipped, TableMaps},
+use allod_formats::import::{
+    self, Hints, ImportError, Imported, Position, Reason, Records, Skipped, TableMaps,
 };
 use allod_handlers::{
-    books,
+    index,
     peers::load_given_grants,
     records::{labels, routes::remove_traces},
     server::{
@@ -35,14 +34,18 @@ use allod_handlers::{
         parse_page,
     },
 };
-use allod_messages::{Lang, failure::facts_json};
+use allod_imports_engine::{
+    commands,
+    import::{ListImports as ListImportsTask, Survey},
+};
+use allod_messages::{Lang, describe_skipped, failure::facts_json};
 use allod_protocol::{
     model::{
         id::ImportId,
         path::{FieldName, Kind, Selector},
+        postal,
         refusal::Refusal,
     },
-    operations::import::{ListImports as ListImportsTask, Survey},
     sharing::summary::Summary,
     step::command::{self, Consent, FieldView, GrantState, ImportOrigin, Mode},
 };
@@ -52,11 +55,12 @@ use allod_runtime::{
 };
 
 use self::writing::append_held_back;
-pub use self::{
-    contradictions::find_contradiction, originals::is_other_document, pairing::Pairing,
-    writing::ImportWriter,
-};
 use super::{health, mailed::MailImports};
+use crate::pairing::Pairing;
+
+pub use self::{
+    contradictions::find_contradiction, originals::is_other_document, writing::ImportWriter,
+};
 
 /// The fields of a document that only the mail reader or the person may write.
 const ORIGIN_FIELDS: [&str; 6] = [
@@ -75,8 +79,7 @@ pub fn routes() -> Routes {
 /// Describes an item of a file that was not imported: where it is and why, in English and also as a
 /// message id with facts.
 fn skipped_json(skipped: Skipped) -> SkippedJson {
-    let (position, why) =
-        allod_messages::describe_skipped(Lang::English, skipped.id(), &skipped.facts().into());
+    let (position, why) = describe_skipped(Lang::English, skipped.id(), &skipped.facts().into());
     SkippedJson {
         r#where: position,
         why,
@@ -134,7 +137,7 @@ async fn import_file(api: Api, file: BufferedBody, request: ImportFile) -> Reply
         is_own_export: false,
         allowed: request.allow,
     };
-    if from.is_none() && export::is_original(&name) {
+    if from.is_none() && is_original(&name) {
         return writer.restore_original(&api, file.as_ref()).await;
     }
 
@@ -307,7 +310,7 @@ async fn take_own_card(
     records: &mut Records,
 ) -> Reply<Option<command::ImportItem>> {
     // The export of a home without own details still has its corrections, letters and rules.
-    let own_path = allod_protocol::model::postal::home();
+    let own_path = postal::home();
     if format == Format::Allod && records.iter().all(|item| item.record != own_path) {
         return Ok(None);
     }
@@ -496,7 +499,7 @@ pub async fn undo_import(api: &Api, id: String, consent: Consent) -> Reply<Undon
     }
     let later = Arc::new(survey.finish());
     let undo_page = |import, after| {
-        api.output(command::UndoImport {
+        api.output(commands::UndoImport {
             import,
             consent,
             after,
@@ -525,7 +528,7 @@ pub async fn undo_import(api: &Api, id: String, consent: Consent) -> Reply<Undon
 
     remove_traces(api, None).await?;
     // The removed values leave memory now, and not only at the next search.
-    books::wipe(api).await;
+    index::wipe(api).await;
     table_maps::forget(api, import).await?;
     Ok(total.into())
 }

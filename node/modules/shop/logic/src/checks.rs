@@ -41,7 +41,7 @@ pub const CHECK_NAMES: [&str; 6] = [
 
 /// Each relay is asked for its limits every ten minutes, so the last call is never older than
 /// this.
-const LAST_CALL_AGE_MAX: Duration = Duration::from_secs(15 * 60);
+const LAST_CALL_AGE_MAX: Duration = Duration::from_mins(15);
 /// The most customers that one finding names. `/v1/checks/lost-mailboxes` lists them all.
 const NAMED_CUSTOMERS_MAX: usize = 10;
 /// The customers that are read to see whether any depend on a relay. Reading all would take

@@ -29,12 +29,13 @@ use allod_protocol::{
 use allod_runtime::failure::NodeRefusal;
 use allod_store::postgres::Member;
 use futures::future::{join, join_all};
+use tokio::time::sleep;
 
 use crate::own_domain;
 
 /// How often the relays are asked for their limits, so that an operator's change soon takes
 /// effect.
-const LIMITS_REFRESH_INTERVAL: Duration = Duration::from_secs(600);
+const LIMITS_REFRESH_INTERVAL: Duration = Duration::from_mins(10);
 
 /// The routes of this module.
 pub fn routes() -> Routes {
@@ -207,10 +208,7 @@ pub async fn follow_relay_limits(api: Api) {
     let following = async {
         while api.is_company() {
             changes.mark_unchanged();
-            let refresh_and_wait = join(
-                refresh_daily_limit(&api),
-                tokio::time::sleep(LIMITS_REFRESH_INTERVAL),
-            );
+            let refresh_and_wait = join(refresh_daily_limit(&api), sleep(LIMITS_REFRESH_INTERVAL));
             tokio::select! {
                 _ = refresh_and_wait => {}
                 _ = changes.changed() => {}

@@ -12,7 +12,7 @@ mod news;
 mod numbers;
 mod queue;
 mod reading;
-pub(crate) mod roster;
+pub mod roster;
 pub(crate) mod routes;
 mod rows;
 mod search;

@@ -3,9 +3,8 @@
 use std::time::Duration;
 
 use allod_api::GatewayReadFeed;
-use allod_handlers::server::{bad_parameter, parse_page};
+use allod_handlers::server::{Reply, bad_parameter, parse_page};
 use allod_protocol::back_office::feed::PAGE_MAX;
-use allod_runtime::failure::Failure;
 
 /// The longest wait for changes, in seconds. Proxies rarely allow more.
 pub const WAIT_MAX_S: u64 = 60;
@@ -19,7 +18,7 @@ pub struct FeedQuery {
 
 impl FeedQuery {
     /// Checks the request's parameters, and fills in their defaults.
-    pub fn parse(request: GatewayReadFeed) -> Result<Self, Failure> {
+    pub fn parse(request: GatewayReadFeed) -> Reply<Self> {
         let limit = if request.limit.is_none() {
             PAGE_MAX
         } else {
@@ -34,7 +33,7 @@ impl FeedQuery {
 }
 
 /// Parses the parameter `wait`, which may be at most [`WAIT_MAX_S`].
-pub fn parse_wait(seconds: Option<u64>) -> Result<Duration, Failure> {
+pub fn parse_wait(seconds: Option<u64>) -> Reply<Duration> {
     match seconds.unwrap_or(0) {
         seconds @ ..=WAIT_MAX_S => Ok(Duration::from_secs(seconds)),
         _ => Err(bad_parameter(

@@ -10,6 +10,7 @@ use allod_handlers::{
     server::{
         Api, Reply, Routes, bad_parameter,
         input::{parse_field_path, parse_purpose, parse_record_path},
+        rows::short_digest,
     },
 };
 use allod_messages::Lang;
@@ -27,9 +28,11 @@ use allod_protocol::{
     step::command::{self, DeliveryStatus, Input, SetItem},
 };
 use allod_runtime::failure::NodeRefusal;
+use allod_shop_engine::logins;
 use allod_text::account::compact_reference;
 use axum::http::HeaderMap;
 use serde_json::{Map, Value};
+use tokio::sync::Mutex;
 
 /// What the customer reads as the purpose of such a gift.
 const GIFT_PURPOSE: &str = "RequestedServiceProvision";
@@ -67,8 +70,7 @@ pub async fn give_invoice(
         matches!(*name, "total" | "payable") && value.to_string().starts_with('-')
     });
     if invoice.original.is_some() || invoice.preceding_invoice.is_some() || is_credit {
-        api.run(allod_protocol::back_office::staff::CheckRestrictedInvoice)
-            .await?;
+        api.run(logins::CheckRestrictedInvoice).await?;
     }
 
     if let Some(preceding) = &invoice.preceding_invoice {
@@ -178,13 +180,13 @@ async fn find_similar(api: &Api, record: &RecordPath) -> Reply<Option<String>> {
 /// Prevents two calls with one invoice number from both finding it free. A call waits for its
 /// customer while it holds a lock, so there are several.
 #[derive(Default)]
-struct InvoiceNumberLocks([tokio::sync::Mutex<()>; 32]);
+struct InvoiceNumberLocks([Mutex<()>; 32]);
 
 impl InvoiceNumberLocks {
     /// The lock for this invoice. Numbers that look alike share one.
-    fn for_record(&self, record: &RecordPath) -> &tokio::sync::Mutex<()> {
+    fn for_record(&self, record: &RecordPath) -> &Mutex<()> {
         let number = compact_reference(record.id.as_str());
-        let digest = allod_handlers::server::rows::short_digest(number.as_bytes());
+        let digest = short_digest(number.as_bytes());
         &self.0[digest as usize % self.0.len()]
     }
 }

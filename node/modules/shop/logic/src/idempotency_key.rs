@@ -2,12 +2,9 @@
 
 use allod_api::{GatewayDone, Operation};
 use allod_crypto::sha256;
-use allod_handlers::server::{bad_parameter, input::BufferedBody};
-use allod_protocol::{
-    back_office::idempotency::IdempotentCall,
-    model::{audit::Actor, refusal::Refusal},
-};
-use allod_runtime::failure::Failure;
+use allod_handlers::server::{Reply, bad_parameter, input::BufferedBody};
+use allod_protocol::model::{audit::Actor, refusal::Refusal};
+use allod_shop_engine::idempotency::IdempotentCall;
 use axum::http::{header::AUTHORIZATION, request::Parts};
 use itertools::Itertools;
 
@@ -32,7 +29,7 @@ pub fn is_given(head: &Parts) -> bool {
 ///
 /// # Errors
 /// If the header is malformed, or the call is not authenticated.
-pub fn identify_call(head: &Parts) -> Result<IdempotentCall, Failure> {
+pub fn identify_call(head: &Parts) -> Reply<IdempotentCall> {
     let name = parse_header(head).ok_or_else(|| {
         bad_parameter(HEADER, "must be given once, with 1 to 255 ASCII characters")
     })?;

@@ -1,13 +1,12 @@
-//! The logic of a company's node: its customers, counter codes, selling, logins, the gateway and
-//! the mirror.
+//! The logic of a company's node: its customers, counter codes, logins, the gateway and the mirror.
 //!
-//! [`routes()`] is this crate's part of the control API. The node also starts these:
+//! [`LOGIC`] adds it to a node.
 //!
 //! [`gateway::server::serve`] answers the company's own programs at a
 //! [`gateway::listener::Listener`], and [`staff::port`] serves the page to its employees.
 //!
 //! [`customers::indexing`] follows the feed for the lists of customers, and [`mirror`] copies what they
-//! lend into the company's PostgreSQL database. [`selling::background`] sells on its markets.
+//! lend into the company's PostgreSQL database.
 //!
 //! If the store is in PostgreSQL, a standby passes calls on with its [`standby::WriterClient`].
 
@@ -20,9 +19,9 @@ pub mod checks;
 pub mod codes;
 mod customer_list;
 pub mod customers;
-mod feed_query;
+pub mod feed_query;
 pub mod gateway;
-mod gateway_errors;
+pub mod gateway_errors;
 mod give;
 mod idempotency_key;
 mod lent_address;
@@ -32,16 +31,29 @@ pub mod own_domain;
 mod parcels;
 mod recipients;
 pub mod review;
-pub mod selling;
 pub mod sign_test;
 pub mod staff;
 pub mod standby;
 
-use allod_handlers::server::Routes;
+use allod_handlers::server::{Api, Logic, Routes};
+use allod_runtime::{computer::spawn, doctor::Check};
 
-/// This crate's part of the control API.
-#[must_use]
-pub fn routes() -> Routes {
+/// The shop's logic.
+pub static LOGIC: Logic = Logic {
+    routes,
+    catalogues: &[allod_messages::catalogue!["other", "sign_test"]],
+    start: Some(|api| {
+        spawn(mirror::start(api.clone()));
+        spawn(customers::indexing::follow_forever(api.clone()));
+        spawn(codes::follow_relay_limits(api.clone()));
+    }),
+    wake: Some(customers::indexing::wake),
+    wipe: Some(|api| Box::pin(customers::indexing::wipe(api))),
+    examine: Some(|api| Box::pin(examine(api))),
+    ..Logic::NONE
+};
+
+fn routes() -> Routes {
     Routes::from([
         ask_everybody::routes(),
         checkout::routes(),
@@ -56,8 +68,19 @@ pub fn routes() -> Routes {
         parcels::routes(),
         recipients::routes(),
         review::routes(),
-        selling::routes::routes(),
         sign_test::routes(),
         staff::routes(),
     ])
+}
+
+async fn examine(api: &Api) -> Vec<Check> {
+    let mut found = Vec::from_iter(mirror::routes::check_mirror(api).await);
+    if api.is_company() {
+        // The core's checks have already named a lock or an unreadable store.
+        found.extend(checks::run_checks(api).await.unwrap_or_default());
+        found.extend(sign_test::check_for_doctor(api).await);
+        found.extend(checkout::check_checkout(api).await);
+    }
+    found.extend(review::check_review(api).await);
+    found
 }

@@ -17,15 +17,13 @@ use std::{sync::Arc, time::Duration};
 
 use allod_api::{MirrorJson, MirrorState};
 use allod_daemon::HasNode;
-use allod_handlers::server::Api;
+use allod_handlers::server::{Api, Reply};
 use allod_protocol::{
-    back_office::{
-        mirror::{DatabaseUrl, MirrorView, ReadMirror, RemoveMirror, SetMirror},
-        systems::{ListSystems, MIRROR},
-    },
-    model::refusal::Refusal,
+    back_office::systems::{ListSystems, MIRROR},
+    model::{database::DatabaseUrl, refusal::Refusal},
 };
 use allod_runtime::failure::{Failure, NodeRefusal};
+use allod_shop_engine::mirror::{MirrorView, ReadMirror, RemoveMirror, SetMirror};
 use allod_store::postgres::{DatabaseTarget, Fault};
 use tokio::{sync::Mutex, task::JoinHandle, time::timeout};
 
@@ -62,7 +60,7 @@ pub async fn start(api: Api) {
 /// # Errors
 /// If the URL is wrong or its database can't be written to, or if the other one can't be emptied
 /// and its copies are not declared gone. Nothing has changed then.
-async fn set_database(api: &Api, url: DatabaseUrl, old_copies: OldCopies) -> Result<bool, Failure> {
+async fn set_database(api: &Api, url: DatabaseUrl, old_copies: OldCopies) -> Reply<bool> {
     let node = api.node();
     let worker = api.state::<WorkerTask>();
     let mut task = worker.0.lock().await;
@@ -98,7 +96,7 @@ async fn set_database(api: &Api, url: DatabaseUrl, old_copies: OldCopies) -> Res
 ///
 /// # Errors
 /// If there is no mirror, or if it can't be emptied and its copies are not declared gone.
-async fn remove_database(api: &Api, old_copies: OldCopies) -> Result<bool, Failure> {
+async fn remove_database(api: &Api, old_copies: OldCopies) -> Reply<bool> {
     let worker = api.state::<WorkerTask>();
     let mut task = worker.0.lock().await;
     let before = api.output(ReadMirror).await?;
@@ -119,7 +117,7 @@ async fn empty_former_database(
     api: &Api,
     mirror: &MirrorView,
     old_copies: OldCopies,
-) -> Result<bool, Failure> {
+) -> Reply<bool> {
     let Some(url) = &mirror.url else {
         return match old_copies {
             OldCopies::DeclaredGone => Ok(true),
@@ -137,7 +135,7 @@ async fn empty_former_database(
 ///
 /// # Errors
 /// If the node is locked or belongs to a person.
-pub(crate) async fn last_status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
+pub(crate) async fn last_status(api: &Api) -> Reply<Option<MirrorJson>> {
     let node = api.node();
     let mirror = node.engine.output(ReadMirror).await?;
     let Some(database) = mirror.database else {
@@ -187,7 +185,7 @@ pub(crate) async fn last_status(api: &Api) -> Result<Option<MirrorJson>, Failure
 ///
 /// # Errors
 /// If the node is locked or belongs to a person.
-async fn probe_status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
+async fn probe_status(api: &Api) -> Reply<Option<MirrorJson>> {
     let Some(before) = last_status(api).await? else {
         return Ok(None);
     };
@@ -216,8 +214,8 @@ async fn probe_status(api: &Api) -> Result<Option<MirrorJson>, Failure> {
 async fn with_worker_stopped(
     api: &Api,
     task: &mut Option<JoinHandle<()>>,
-    work: impl Future<Output = Result<bool, Failure>>,
-) -> Result<bool, Failure> {
+    work: impl Future<Output = Reply<bool>>,
+) -> Reply<bool> {
     if let Some(running) = task.take() {
         running.abort();
         let _ = running.await;

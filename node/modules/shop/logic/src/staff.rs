@@ -15,11 +15,15 @@ use allod_api::{
 use allod_crypto::{ct_eq, hash_password};
 use allod_handlers::server::{Api, Reply, Routes, bad_parameter, internal_failure, parse_page};
 use allod_protocol::{
-    back_office::staff::{self, FindLogin, PasswordHash, ProxySecret},
+    back_office::{
+        audit::RecordAttempt,
+        staff::{PasswordHash, ProxySecret},
+    },
     model::refusal::Refusal,
     step::command::ReadAudit,
 };
 use allod_runtime::{computer::blocking, passphrase};
+use allod_shop_engine::logins::{FindLogin, ListLogins};
 use rand_core::Rng;
 use zeroize::Zeroizing;
 
@@ -54,7 +58,7 @@ async fn hash_in_turn(api: &Api, password: Zeroizing<String>, salt: [u8; 32]) ->
 }
 
 async fn list_staff(api: Api, _: ListStaff) -> Reply<Items<LoginJson>> {
-    let logins = api.output(staff::ListLogins).await?;
+    let logins = api.output(ListLogins).await?;
     Ok(logins
         .into_iter()
         .map(|(off, login)| LoginJson {
@@ -75,7 +79,7 @@ async fn add_login(api: Api, AddLogin { name, role }: AddLogin) -> Reply<AddedLo
     let hash = hash_in_turn(&api, Zeroizing::new(password.clone()), salt).await?;
 
     let login = api
-        .output(staff::AddLogin {
+        .output(allod_shop_engine::logins::AddLogin {
             name,
             role,
             password: PasswordHash { salt, hash },
@@ -88,7 +92,10 @@ async fn add_login(api: Api, AddLogin { name, role }: AddLogin) -> Reply<AddedLo
 }
 
 async fn remove_login(api: Api, RemoveLogin { name }: RemoveLogin) -> Reply<LoginJson> {
-    Ok(api.output(staff::RemoveLogin(name)).await?.into())
+    Ok(api
+        .output(allod_shop_engine::logins::RemoveLogin(name))
+        .await?
+        .into())
 }
 
 async fn check_login(api: Api, request: CheckLogin) -> Reply<LoginJson> {
@@ -138,7 +145,7 @@ async fn audit_attempt(
     api: Api,
     AuditAttempt { operation, refused }: AuditAttempt,
 ) -> Reply<DoneJson> {
-    api.run(allod_protocol::back_office::audit::RecordAttempt {
+    api.run(RecordAttempt {
         operation,
         was_refused: refused,
     })

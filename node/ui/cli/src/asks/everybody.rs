@@ -7,6 +7,7 @@ use allod_protocol::model::refusal::Code;
 use clap::Args;
 use tokio::time::sleep;
 
+use super::NewAskArgs;
 use crate::terminal::{
     CliError, CliResult, Consent, Session, response,
     screen::{eprint_lines, eprint_unless_json, print_json_or_else, print_lines, translate},
@@ -18,7 +19,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(200);
 #[derive(Args)]
 pub struct EverybodyArgs {
     #[command(flatten)]
-    request: super::NewAskArgs,
+    request: NewAskArgs,
     #[arg(long)]
     dry_run: bool,
     #[command(flatten)]

@@ -11,6 +11,7 @@ use allod_client::ClientError;
 use allod_crypto::ProtectionKind;
 use allod_data_folder::{
     config::Settings,
+    reset_with_phrase,
     vault_file::{VaultFile, VaultSecret},
 };
 use allod_runtime::failure::NodeRefusal;
@@ -79,7 +80,7 @@ pub async fn passphrase(session: &Session, args: PassphraseArgs) -> CliResult {
 
     let answer = match (client.call(request.to_call().untyped()).await, &phrase) {
         (Err(ClientError::NotRunning), Some(phrase)) => {
-            allod_data_folder::reset_with_phrase(
+            reset_with_phrase(
                 &session.home,
                 phrase.clone(),
                 new.as_ref(),

@@ -13,9 +13,10 @@ use allod_api::ReviewJson;
 use allod_data_folder::{
     RestoreOptions,
     config::{self, Settings},
+    init::require_available,
     restore::{Restored, read_backup},
 };
-use allod_filing::imports::files::CountingFile;
+use allod_platform::counting_file::CountingFile;
 use allod_runtime::{
     backup::ClosedBackup, computer::COMPUTER, kind::ConfiguredKind, recovery_sheet::RecoverySheet,
     restore::fetch_backup,
@@ -26,14 +27,17 @@ use clap::{Args, ValueEnum};
 use serde::Serialize;
 use tokio::task::spawn_blocking;
 
-use crate::terminal::{
-    CliError, CliResult, Session,
-    arguments::NewPassphraseArgs,
-    error::AtPath,
-    formatting::print_with_hint,
-    progress::with_progress,
-    prompt,
-    screen::{end_if_json, print_message, print_paragraph},
+use crate::{
+    relay_server::parse_relay_url,
+    terminal::{
+        CliError, CliResult, Session,
+        arguments::NewPassphraseArgs,
+        error::AtPath,
+        formatting::print_with_hint,
+        progress::with_progress,
+        prompt,
+        screen::{end_if_json, print_message, print_paragraph},
+    },
 };
 
 #[derive(Args)]
@@ -72,7 +76,7 @@ struct RestoredJson<'a> {
 /// Restores a home from a backup file, or from the backup that a relay stores.
 pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
     // This is checked before any prompt.
-    allod_data_folder::init::require_available(&session.home)?;
+    require_available(&session.home)?;
 
     let read_bytes = Arc::new(AtomicU64::new(0));
     let folder = args
@@ -83,11 +87,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
         Some(path) => Some(open_file(path, Arc::clone(&read_bytes)).await?),
         None => None,
     };
-    let relay = args
-        .relay
-        .as_deref()
-        .map(crate::relay_server::parse_relay_url)
-        .transpose()?;
+    let relay = args.relay.as_deref().map(parse_relay_url).transpose()?;
     let new_passphrase = args.passphrase.source()?;
     let text = prompt::read_recovery_phrase(args.phrase_file.as_deref()).await?;
     let phrase = RecoverySheet::parse(&text).words;
@@ -148,7 +148,7 @@ pub async fn restore(session: &Session, args: RestoreArgs) -> CliResult {
     print_message(msg!("restore-removed", ..facts))?;
     if !review.missing_secrets.is_empty() {
         print_paragraph("secret-missing-lead")?;
-        crate::review::print_missing_secrets(&review)?;
+        print_missing_secrets(&review)?;
     }
     if is_company {
         return print_company_advice(session, &review, site);
@@ -248,4 +248,12 @@ async fn run_blocking<T: Send + 'static>(
     spawn_blocking(work)
         .await
         .unwrap_or_else(|fault| std::panic::resume_unwind(fault.into_panic()))
+}
+
+/// Asks for each secret that a restore left out, with the command that takes it.
+pub fn print_missing_secrets(pending: &ReviewJson) -> CliResult {
+    for secret in &pending.missing_secrets {
+        print_with_hint(msg!(secret.message_id(), name = &secret.name))?;
+    }
+    Ok(())
 }

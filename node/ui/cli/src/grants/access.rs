@@ -1,7 +1,7 @@
 //! The `loans access` command, which shows who holds or may remember a field, or all grants to and
 //! from one peer.
 
-use allod_api::{CopyAccess, GrantJson, ListPeers, OptionalWord, ReadFields, ShowAccess, ShowPeer};
+use allod_api::{CopyAccess, GrantJson, ListPeers, OptionalWord, ReadFields, ShowAccess};
 use allod_messages::fields::{is_own_address, own_address_selectors};
 use allod_protocol::{
     model::postal,
@@ -10,7 +10,9 @@ use allod_protocol::{
 use allod_text::time_text::now;
 use clap::Args;
 
+use super::{detail_row, other_devices::print_grants_of_other_devices, with_readable_until};
 use crate::{
+    passing_on,
     peers::descriptions,
     terminal::{
         CliError, CliResult, PagingArgs, Session,
@@ -53,7 +55,7 @@ async fn show_field_access(session: &Session, args: AccessArgs) -> CliResult {
         let identity = descriptions::fetch_identity_description(session, &grant.peer).await;
         print(&format!("{} {identity}", describe_access(path, grant)))?;
         if !grant.is_held() {
-            print_lines(crate::recipients::describe_for_grant(
+            print_lines(passing_on::describe_for_grant(
                 &grant.peer,
                 grant.other_companies(),
             ))?;
@@ -75,7 +77,7 @@ async fn show_field_access(session: &Session, args: AccessArgs) -> CliResult {
     if path == postal::WHOLE {
         paths.extend(lines.iter().map(String::as_str));
     }
-    super::other_devices::print_grants_of_other_devices(session, &paths).await?;
+    print_grants_of_other_devices(session, &paths).await?;
     if grants.is_empty() {
         warn_if_unknown(session, path).await;
     }
@@ -159,19 +161,19 @@ fn describe_access(path: &str, grant: &GrantJson) -> String {
         _ if grant.purge == PurgeState::Awaited => "access-had-and-has",
         _ => "access-had",
     };
-    translate(msg!(id, ..super::with_readable_until(grant, &facts)))
+    translate(msg!(id, ..with_readable_until(grant, &facts)))
 }
 
 async fn show_peer_access(session: &Session, args: AccessArgs) -> CliResult {
     let row = |grant: &GrantJson| {
-        let mut row = super::detail_row(grant);
+        let mut row = detail_row(grant);
         // The id comes last here.
         row.rotate_left(1);
         row
     };
 
     if !is_json() {
-        let peer = session.call(ShowPeer::new(&args.target)).await?;
+        let peer = session.load_peer(&args.target).await?;
         print(&descriptions::introduce(&peer))?;
         descriptions::print_undelivered_revocation(
             &peer.peer,

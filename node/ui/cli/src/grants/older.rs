@@ -6,7 +6,7 @@ use allod_messages::{fields::groups_of_selectors, locale::Locale};
 use itertools::Itertools;
 
 use crate::{
-    recipients::join_names,
+    passing_on::join_names,
     terminal::{
         CliResult, Consent, Session,
         prompt::ask_yes_no,

@@ -8,16 +8,20 @@ use std::collections::HashSet;
 
 use allod_api::{
     GrantJson, ListGrants, PASSPHRASE_NEEDED, RevokeGrant, RevokePeer, RevokedGrantJson,
-    RevokedJson, ShowPeer,
+    RevokedJson,
 };
-use allod_messages::plain;
+use allod_messages::{fields::sources_of, plain};
 use allod_protocol::{model::path::Selector, sharing::grant::overlap, step::command::Mode};
 use clap::Args;
 use itertools::Itertools;
 
+use super::{
+    orders::print_revoked_orders, other_devices::print_grants_of_other_devices,
+    print_revocation_status, summary_row,
+};
 use crate::{
-    peers::descriptions,
-    peers::descriptions::print_why_unsent,
+    passing_on,
+    peers::descriptions::{self, print_why_unsent},
     terminal::{
         CliError, CliResult, Consent, PagingArgs, Session,
         formatting::{describe_selector, describe_selectors, print_with_hint},
@@ -71,7 +75,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> CliResult {
             .await?
     };
     print_revoked(&answer)?;
-    super::orders::print_revoked_orders(session, &answer).await?;
+    print_revoked_orders(session, &answer).await?;
     print_why_unsent(session, args.consent, &answer.deliveries).await?;
     if answer.move_cancelled {
         print_with_hint("relocation-cancelled-for")?;
@@ -79,7 +83,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> CliResult {
 
     if is_partial && let Some(status) = answer.deliveries.first() {
         // A locked home may refuse to show the peer.
-        let peer = session.call(ShowPeer::new(&status.peer)).await;
+        let peer = session.load_peer(&status.peer).await;
         if peer.is_ok_and(|peer| peer.needs_sweep()) {
             print_with_hint(msg!("loans-unlisted", peer = &status.peer))?;
         }
@@ -91,7 +95,7 @@ pub async fn revoke(session: &Session, args: RevokeArgs) -> CliResult {
         .flat_map(|grant| &grant.selectors)
         .map(String::as_str)
         .collect_vec();
-    super::other_devices::print_grants_of_other_devices(session, &revoked_selectors).await
+    print_grants_of_other_devices(session, &revoked_selectors).await
 }
 
 /// Lists what a peer holds and asks whether to revoke it all. If it holds nothing, nobody is asked.
@@ -110,7 +114,7 @@ async fn confirm_revoking_all(session: &Session, consent: Consent, peer: &str) -
         return consent.confirm(msg!("revoke-ask", peer)).await;
     }
 
-    let details = session.call(ShowPeer::new(peer)).await;
+    let details = session.load_peer(peer).await;
     if details.is_ok_and(|details| details.may_hold_unlisted) {
         consent.confirm(msg!("revoke-everything-ask", peer)).await?;
     }
@@ -122,7 +126,7 @@ fn print_revoked(answer: &RevokedJson) -> CliResult {
     let revoked = &answer.revoked;
     if revoked.is_empty() {
         print_message(msg!("revoke-everything", peer))?;
-        super::print_revocation_status(&answer.deliveries, None)?;
+        print_revocation_status(&answer.deliveries, None)?;
         return print_message(msg!("revoke-limits", peer));
     }
 
@@ -146,12 +150,12 @@ fn print_revoked(answer: &RevokedJson) -> CliResult {
         return Ok(());
     }
 
-    super::print_revocation_status(&answer.deliveries, Some(answer))?;
+    print_revocation_status(&answer.deliveries, Some(answer))?;
     // An order's invoice is no company, and has a sentence of its own.
     let has_order = answer.revoked.iter().any(|revoked| revoked.is_for_order);
     let companies = answer.recipients.iter();
     let companies = companies.filter(|recipient| !has_order || !recipient.is_invoice());
-    print_lines(crate::recipients::describe_for_grant(peer, companies))?;
+    print_lines(passing_on::describe_for_grant(peer, companies))?;
     if answer.downloaded {
         print_message(msg!("revoke-downloaded", peer))?;
     }
@@ -173,7 +177,7 @@ fn print_revoked_selectors(answer: &RevokedJson, peer: &str) -> CliResult {
             .iter()
             .filter(|selector| !is_still_lent(answer, selector))
             .collect_vec();
-        let ended = allod_messages::fields::sources_of(&ended, grant.address.as_deref());
+        let ended = sources_of(&ended, grant.address.as_deref());
         if ended.is_empty()
             || !printed.insert((ended.clone(), may_have_received(answer, grant), &grant.mode))
         {
@@ -232,11 +236,9 @@ pub async fn preview_ending_grants(
 ) -> CliResult<bool> {
     let open = fetch_open_grants(session, peer, is_relevant).await?;
     if consent.will_prompt() {
-        eprint_line(&descriptions::introduce(
-            &session.call(ShowPeer::new(peer)).await?,
-        ));
+        eprint_line(&descriptions::introduce(&session.load_peer(peer).await?));
         if !open.is_empty() {
-            eprint_line(&render_table(tabulate(&open, super::summary_row)));
+            eprint_line(&render_table(tabulate(&open, summary_row)));
         }
     }
     Ok(!open.is_empty())

@@ -12,7 +12,7 @@ use std::{
 
 use allod_api::{ErrorId, Request, Restart, ShowStatus, StatusJson, Stop, VaultState, Word};
 use allod_client::ClientError;
-use allod_data_folder::{config::Settings, init, passphrase};
+use allod_data_folder::{config::Settings, init, passphrase, relocation::refuse_if_moved};
 use allod_messages::for_shell;
 use allod_platform::{
     file::display_path,
@@ -39,7 +39,7 @@ const LOG_FILE: &str = "log/node.log";
 const LOG_KEPT_MAX_BYTES: u64 = 1024 * 1024;
 /// How long a node that somebody else has just started may take to answer. Opening a large store
 /// takes seconds.
-const CONCURRENT_START_TIMEOUT: Duration = Duration::from_secs(60);
+const CONCURRENT_START_TIMEOUT: Duration = Duration::from_mins(1);
 const POLL_EVERY: Duration = Duration::from_millis(50);
 
 #[derive(Args)]
@@ -159,7 +159,7 @@ async fn start_unless_running(session: &Session, options: &[String]) -> CliResul
         Err(error) => return Err(session.to_cli_error(error)),
     }
 
-    allod_data_folder::relocation::refuse_if_moved(&session.home)?;
+    refuse_if_moved(&session.home)?;
 
     // Without a finished home, the node would wait for a browser to create one.
     if init::is_unfinished(&session.home) {
@@ -235,7 +235,7 @@ fn open_log(home: &Path) -> CliResult<File> {
 }
 
 /// The command that stops the node of this home.
-pub(crate) fn stop_command(home: &Path) -> String {
+pub fn stop_command(home: &Path) -> String {
     if allod_platform::home::default_path().is_some_and(|usual| usual == home) {
         return "allod stop".to_owned();
     }

@@ -4,8 +4,7 @@ use std::time::Duration;
 
 use allod_api::{
     AskDetailJson, CheckIn, CheckInState, ListOlderLoans, ListOwnCheckIns, MaybeTime, NO_PREVIEW,
-    OwnCheckInJson, PAIRING_DEADLINE, PreviewCode, PreviewJson, RenamePeer, ShowGrant, ShowPeer,
-    TermsState,
+    OwnCheckInJson, PAIRING_DEADLINE, PreviewCode, PreviewJson, RenamePeer, ShowGrant, TermsState,
 };
 use allod_messages::{
     fields::{groups_of_selectors, is_home_line},
@@ -24,9 +23,9 @@ use super::join_numbered;
 use crate::{
     addresses,
     asks::suggest_adding,
-    grants::{PreviewedHolder, preview_grant},
+    grants::{PreviewedHolder, older, preview_grant},
+    passing_on::describe_for_ask,
     peers::descriptions::describe_stranger,
-    recipients::describe_for_ask,
     rules::warn_of_flags,
     terminal::{
         CliError, CliResult, Consent, Session,
@@ -127,8 +126,7 @@ pub async fn check_in(
             let older = ListOlderLoans::new(&preview.person, &lacking, &ask.purpose)
                 .until(ask.until.timestamp())
                 .mode(ask.mode.clone());
-            request =
-                request.end(crate::grants::older::offer_to_end(session, older, consent).await?);
+            request = request.end(older::offer_to_end(session, older, consent).await?);
         }
         consent.confirm(msg!("grant-ask", peer)).await?;
         request = request.lend(&lacking).accept_terms(args.their_terms);
@@ -218,7 +216,7 @@ async fn require_free_name(session: &Session, preview: &PreviewJson, name: &str)
     if !is_valid_node_name(&name) {
         return Err(Refusal::BadPetname { name }.into());
     }
-    match session.call(ShowPeer::new(&name)).await {
+    match session.load_peer(&name).await {
         Ok(peer) if peer.peer == name => Err(Refusal::PetnameTaken { name }.into()),
         _ => Ok(()),
     }

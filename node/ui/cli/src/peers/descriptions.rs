@@ -2,8 +2,7 @@
 
 use allod_api::{
     AddRelay, CheckDomain, CopyAccess, DeliveryJson, DomainJson, DomainState, DoubtJson,
-    FailedPathJson, MaybeTime, NamesakeJson, PeerJson, ProblemJson, ShowPeer,
-    UndeliveredRevocationsJson,
+    FailedPathJson, MaybeTime, NamesakeJson, PeerJson, ProblemJson, UndeliveredRevocationsJson,
 };
 use allod_messages::{connect, delivery::Progress, plain};
 use allod_protocol::{
@@ -94,7 +93,7 @@ pub async fn fetch_identity_description(session: &Session, name: &str) -> String
 
 /// Fetches a peer, and waits for the first check of its domain to end.
 async fn fetch_with_domain_check(session: &Session, name: &str) -> CliResult<PeerJson> {
-    let peer = session.call(ShowPeer::new(name)).await?;
+    let peer = session.load_peer(name).await?;
     if peer
         .domain
         .as_ref()
@@ -218,7 +217,7 @@ pub async fn print_why_unsent(
         return Ok(());
     };
     // The revocation is made, so a failure to learn more must not fail the command.
-    let Ok(peer) = session.call(ShowPeer::new(&status.peer)).await else {
+    let Ok(peer) = session.load_peer(&status.peer).await else {
         return Ok(());
     };
 

@@ -3,7 +3,6 @@
 
 use allod_api::{FieldJson, Items, ReadFields, SetFields, SetItemJson, value_text};
 use allod_client::ClientError;
-use allod_messages::Lang;
 use allod_protocol::model::{path::Kind, postal::LINE_NAMES, refusal::Code, schema::Schema};
 use allod_text::address::{Address, Line};
 use clap::Args;
@@ -38,7 +37,7 @@ pub async fn me(session: &Session, args: MeArgs) -> CliResult {
     let is_incomplete = !missing_details(&card).is_empty();
     if prompt::has_terminal() && (args.change || is_incomplete) {
         if ask_for_details(session, &card).await? {
-            card = response::parse_items(&self::fetch_card(session).await?)?;
+            card = response::parse_items(&fetch_card(session).await?)?;
         }
     } else if args.change {
         Consent::default().require_obtainable()?;
@@ -90,10 +89,7 @@ fn field_label(name: &str) -> String {
         .iter()
         .find(|field| field.name.as_str() == name)
         .expect("the schema has all of these");
-    match lang() {
-        Lang::English => field.en.clone(),
-        Lang::French => field.fr.clone(),
-    }
+    lang().pick(&field.en, &field.fr).clone()
 }
 
 /// Asks for each detail and writes the new ones. Returns whether any was written.

@@ -4,8 +4,8 @@
 use allod_api::{
     AnswerRight, GrantedJson, Items, KindKeptJson, LendRightValues, LentRightValuesJson,
     OutcomeWord, PreviewRectification, PreviewRight, ReadRightValues, RequestJson, RequestRight,
-    RightPreviewJson, RightTallyJson, RightWord, SentRequestJson, ShowPeer, ShowRight,
-    SystemPartJson, UnlinkedJson, placeholder_id, retain_lendable, value_text,
+    RightPreviewJson, RightTallyJson, RightWord, SentRequestJson, ShowRight, SystemPartJson,
+    UnlinkedJson, placeholder_id, retain_lendable, value_text,
 };
 use allod_messages::{Facts, fields::split_path, plain, record_text::name_in};
 use allod_protocol::{
@@ -18,6 +18,7 @@ use itertools::Itertools;
 
 use crate::{
     grants::{PreviewedHolder, preview_grant, print_granted},
+    passing_on,
     peers::descriptions,
     terminal::{
         CliError, CliResult, Consent, Session,
@@ -272,7 +273,7 @@ async fn fetch_preview_text(
 
     let sections = [
         render_affected_records(request, &preview),
-        crate::recipients::describe_whom_to_notify(&preview.recipients),
+        passing_on::describe_whom_to_notify(&preview.recipients),
         render_unlinked("rights-included", &included, 0),
         render_unlinked("rights-probable", &others, guesses.more),
         (!others.is_empty()).then(|| translate("rights-probable-how")),
@@ -323,7 +324,7 @@ pub async fn confirm_answer(session: &Session, answer: &AnswerRight) -> CliResul
 
     let consent = Consent::default().require_obtainable()?;
     let facts = facts!(peer = &request.who, paths = answer.keep.join(", "));
-    let peer = session.call(ShowPeer::new(&request.who)).await?;
+    let peer = session.load_peer(&request.who).await?;
     eprint_line(&descriptions::introduce(&peer));
 
     if !answer.by_hand
@@ -390,7 +391,7 @@ pub async fn lend(session: &Session, args: LendArgs) -> CliResult {
         ));
     }
 
-    let peer = session.call(ShowPeer::new(&args.peer)).await?;
+    let peer = session.load_peer(&args.peer).await?;
     descriptions::require_can_receive_grant(&peer)?;
     if consent.require_obtainable()?.has_human_reader() {
         let recipient = PreviewedHolder {

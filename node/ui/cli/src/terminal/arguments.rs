@@ -5,7 +5,7 @@
 
 use std::path::PathBuf;
 
-use allod_messages::{insights::period::Period, typed};
+use allod_messages::typed;
 use allod_protocol::model::{refusal::Refusal, time::Timestamp, value::Type};
 use allod_text::time_text::{self, TimeBound, now};
 use clap::{Args, Subcommand};
@@ -47,7 +47,7 @@ pub struct UntilArg {
 }
 
 impl UntilArg {
-    fn parse(&self) -> CliResult<Option<Timestamp>> {
+    pub fn parse(&self) -> CliResult<Option<Timestamp>> {
         parse_time_option("--until", self.until.as_deref(), TimeBound::Until)
     }
 
@@ -63,20 +63,6 @@ impl UntilArg {
             Ok(end)
         }
     }
-}
-
-/// The days from `--since` to `--until`.
-pub fn parse_period(since: &SinceArg, until: &UntilArg) -> CliResult<Period> {
-    Ok(Period {
-        since: since.parse()?.and_then(local_date),
-        until: until.parse()?.and_then(local_date),
-    })
-}
-
-/// The day of a time in the user's time zone.
-fn local_date(time: Timestamp) -> Option<jiff::civil::Date> {
-    let timestamp = time_text::to_jiff(time)?;
-    Some(zone().to_datetime(timestamp).date())
 }
 
 /// Parses the time that was typed for an option.
@@ -160,4 +146,28 @@ pub enum ServiceAction {
     },
     Remove,
     Status,
+}
+
+// The options of a list that can be limited to what came in or to what went out.
+#[derive(Args)]
+pub struct InOutArgs {
+    #[arg(long = "in", conflicts_with = "outgoing")]
+    incoming: bool,
+    #[arg(long = "out")]
+    outgoing: bool,
+    #[command(flatten)]
+    pub page: PagingArgs,
+}
+
+impl InOutArgs {
+    /// Returns the direction that the options choose, or `None` for both.
+    pub fn direction<T>(&self, incoming: T, outgoing: T) -> Option<T> {
+        if self.incoming {
+            Some(incoming)
+        } else if self.outgoing {
+            Some(outgoing)
+        } else {
+            None
+        }
+    }
 }

@@ -5,10 +5,10 @@ use std::time::Duration;
 
 use allod_api::{DeliveryJson, FieldJson, MaybeTime, Text, value_text};
 use allod_messages::{
-    Lang, Message, answers,
+    Message, answers,
     delivery::{GROUPED, Progress},
     fields::lowercase_for_sentence,
-    insights::figures::parse_number,
+    figures::parse_number,
     plain,
 };
 use allod_protocol::{
@@ -175,11 +175,7 @@ fn describe_own_contact_field(selector: &str) -> Option<String> {
     let definition = schema
         .field(&field)
         .filter(|definition| definition.name == field)?;
-    let label = if lang() == Lang::French {
-        &definition.fr
-    } else {
-        &definition.en
-    };
+    let label = lang().pick(&definition.en, &definition.fr);
 
     let uncapitalized = lowercase_for_sentence(label);
     Some(translate(msg!("own-thing", field = uncapitalized)))

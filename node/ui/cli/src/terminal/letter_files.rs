@@ -5,8 +5,8 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use allod_api::Letter;
-use allod_filing::letter_file::{self, FORMATS};
+use allod_api::{Letter, Who};
+use allod_export::letter_file::{self, FORMATS};
 
 use super::{
     error::{AtPath, CliResult},
@@ -84,4 +84,28 @@ pub fn write_new(path: &Path, bytes: &[u8]) -> CliResult<String> {
     file.write_all(bytes).at_path(path)?;
     file.finish()?;
     Ok(path.display().to_string())
+}
+
+/// Prints how to address a letter whose recipient the person has not confirmed.
+pub fn say_how_to_address(who: &Who) {
+    let facts = facts!(name = &who.company, who = who.letter_handle());
+    if who.needs_country {
+        eprint_message(msg!("companies-next-country", ..facts));
+    }
+    eprint_message(msg!(
+        address_hint_id(who),
+        claims = who.claimed_by(),
+        ..facts
+    ));
+}
+
+/// The message that says how to give a company's letters a confirmed recipient.
+pub fn address_hint_id(who: &Who) -> &'static str {
+    if who.guessed {
+        "companies-next-check"
+    } else if who.claims.is_empty() {
+        "companies-next-address"
+    } else {
+        "companies-next-choose"
+    }
 }

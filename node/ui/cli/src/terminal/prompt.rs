@@ -10,7 +10,7 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use allod_api::ShowStatus;
+use allod_api::{MAIL_ACCOUNT_CA_MAX_BYTES, ShowStatus};
 use allod_crypto::Phrase;
 use allod_data_folder::passphrase::{CREDENTIAL, Prompt, read_file};
 use allod_messages::Message;
@@ -31,6 +31,7 @@ use super::{
         require_stdout_open, translate,
     },
 };
+use crate::terminal::prompt;
 
 /// The most that is read of a recovery phrase, far more than 24 words take.
 const PHRASE_MAX_BYTES: usize = 4_096;
@@ -316,4 +317,11 @@ async fn run_blocking_prompt<T: Send + 'static>(
 /// The prompt for the passphrase, which names the home.
 pub fn passphrase_question(session: &Session) -> String {
     translate(msg!("ask-passphrase", home = session.home.display()))
+}
+
+/// Reads one byte more than the node takes, so that it refuses a file that was cut here.
+pub fn read_secret_file(path: &Path) -> CliResult<Zeroizing<String>> {
+    File::open(path)
+        .and_then(|file| prompt::read_secret(file, MAIL_ACCOUNT_CA_MAX_BYTES + 1))
+        .at_path(path)
 }

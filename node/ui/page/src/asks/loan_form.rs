@@ -389,7 +389,8 @@ impl<'f> LoanForm<'f> {
             @if is_address { (self.render_address(&group.selectors, sent)) }
             @for field in &missing {
                 @let typed = sent.map_or_else(|| self.similar_value(field), |sent| sent.value(field));
-                @let label = field_name(field, is_typed_only && group.is_sensitive());
+                // Without a checkbox above it, the field has the tag itself.
+                @let label = with_sensitive_tag(selector_name(field), is_typed_only && group.is_sensitive());
                 @let is_wrong = sent.is_some_and(|sent| self.find_wrong_field(sent).as_ref() == Some(*field));
                 (Field::for_path(field, label, typed).render_invalid_if(is_wrong))
             }
@@ -591,15 +592,12 @@ pub fn render_namesake(namesake: Option<&NamesakeJson>) -> Html {
 
 /// The name of a detail that can be lent, with a tag if it is sensitive.
 pub fn detail_name(group: &FieldGroup) -> Html {
-    html! { (bdi(&group.label)) @if group.is_sensitive() { " " (tag(Tone::Plain, "page-ask-sensitive")) } }
+    with_sensitive_tag(bdi(&group.label), group.is_sensitive())
 }
 
-/// The label of a field that the person types. Without a checkbox above it, it has the tag itself.
-fn field_name(selector: &str, is_tagged: bool) -> Html {
-    html! {
-        (bdi(&selector_label(&locale(), selector)))
-        @if is_tagged { " " (tag(Tone::Plain, "page-ask-sensitive")) }
-    }
+/// The name of a detail, followed by a tag if the detail is sensitive.
+pub fn with_sensitive_tag(name: Html, is_sensitive: bool) -> Html {
+    html! { (name) @if is_sensitive { " " (tag(Tone::Plain, "page-ask-sensitive")) } }
 }
 
 /// Quotes a company's sentence, which must not be able to end its own quotation.

@@ -8,9 +8,7 @@ use allod_api::{GrantJson, ListOlderLoans};
 use allod_messages::fields::{purpose, sources_of};
 use maud::{Html, html};
 
-use crate::framework::{
-    Choice, FormData, PageContext, PageError, list_own_details, parts::*, timestamp_of,
-};
+use crate::framework::{Choice, FormData, PageContext, PageError, list_own_details, parts::*};
 
 /// The name of the checkboxes. Each value is the id of a loan.
 const TICKED: &str = "end";
@@ -63,7 +61,7 @@ fn describe(loan: &GrantJson) -> Html {
         "older-loan-goes-on",
         things = list_own_details(&sources_of(&loan.selectors, loan.address.as_deref())),
         purpose = purpose(&locale(), &loan.purpose),
-        until = locale().until(timestamp_of(&loan.until))
+        until = say_until(&loan.until)
     );
     let names = join_all_names(loan.recipients.iter().map(|recipient| &recipient.name));
     html! {

@@ -15,7 +15,7 @@ use super::{
     shown::{self, Shown},
 };
 use crate::{
-    framework::{FormData, PageContext, PageError, Topic, parts::*, timestamp_of},
+    framework::{FormData, PageContext, PageError, Topic, parts::*},
     recipients, rules, terms,
 };
 
@@ -93,7 +93,7 @@ impl<'f> OrderForm<'f> {
     /// Renders who gets the address, what the website keeps, and the terms.
     fn render_consequences(&self, peer: &str, town: Option<&str>) -> Html {
         let ask = &self.request.ask;
-        let until = locale().until(timestamp_of(&ask.until));
+        let until = say_until(&ask.until);
         let carriers = Vec::from_iter(recipients::carriers(&ask.recipients));
         let names = join_full_list(carriers.iter().copied().map(recipients::name_and_site));
 

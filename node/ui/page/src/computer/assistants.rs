@@ -9,7 +9,7 @@ use allod_api::{
     AddAgent, AgentJson, AskJson, AskWay, FieldJson, ListAgents, ListAsks, ListGrants, ListUses,
     RUNS_HERE, RemoveAgent, RevokePeer, Text, UsedJson,
 };
-use allod_messages::{assistants::setup::snippets, fields::selector_label};
+use allod_messages::assistants::setup::snippets;
 use allod_protocol::{
     model::time::Timestamp,
     step::command::{AskState, GrantState},
@@ -29,7 +29,7 @@ use crate::{
     server::auth::ASSISTANTS_PATH,
 };
 
-const WEEK: Duration = Duration::from_secs(7 * 86_400);
+const WEEK: Duration = Duration::from_hours(7 * 24);
 
 pub fn routes() -> Routes {
     Routes::new()
@@ -144,7 +144,7 @@ impl Week {
             .iter()
             .filter(|read| read.path == value.path)
             .count();
-        let label = bdi(&selector_label(&locale(), &value.path));
+        let label = selector_name(&value.path);
         Row::labelled(label, marked(shared_markup::format_value(value)))
             .tag(Tone::Plain, msg!("agent-read-count", count))
     }
@@ -173,7 +173,7 @@ pub async fn section(context: &PageContext, agents: &[AgentJson]) -> Result<Html
 /// Renders the card of Settings that leads to connecting an assistant.
 pub fn setting() -> Html {
     let row = Row::new("agent-yours")
-        .badge(icon_badge(Tone::Plain, Icon::Message))
+        .icon(Icon::Message)
         .line("agent-connect-lead")
         .action(row_link(
             ASSISTANTS_PATH,
@@ -215,8 +215,7 @@ fn render_form(context: &PageContext, sent: &FormData, mistake: Option<Html>) ->
                 div.if-ticked { (Field::text("whose", "agent-whose", sent.value("whose"))) }
             }))
             (passphrase_field("page-passphrase", mistake))
-            @let not_now = secondary_button_to("/settings", "page-not-now");
-            (decision("agent-more-often", not_now, main_button("label-connect")))
+            (confirm_or_leave("agent-more-often", "label-connect", "/settings"))
         }
     })
 }

@@ -186,5 +186,5 @@ pub async fn news(reader: &NewsContext) -> Result<Vec<NewsItem>, ClientError> {
 }
 
 fn is_older(at: Timestamp, days: u32) -> bool {
-    time_text::now().since(at) > Duration::from_secs(86_400) * days
+    time_text::now().since(at) > Duration::from_hours(24) * days
 }

@@ -102,7 +102,7 @@ impl FolderChoice {
             EntryKind::Place(id) => Row::new(link_to(address, id)).line(bdi(&entry.path)),
             EntryKind::Subfolder => Row::new(name_link(address, name)),
         };
-        row.badge(icon_badge(Tone::Plain, Icon::Folder))
+        row.icon(Icon::Folder)
     }
 }
 

@@ -2,8 +2,7 @@
 //! Settings.
 
 use allod_api::{
-    AddRelay, ListRelays, NodeReach, RelayJson, RouterState, SetApp, SetReach, ShowApp, ShowStatus,
-    StatusJson,
+    AddRelay, ListRelays, NodeReach, RelayJson, RouterState, SetApp, SetReach, ShowApp, StatusJson,
 };
 use allod_messages::{publisher::Proposals, reach::host_and_port};
 use allod_protocol::model::relay::RelayUrl;
@@ -82,7 +81,7 @@ async fn choose(context: PageContext, sent: FormData) -> PageResult {
 
 /// `typed` is what a refused form held.
 async fn show_ways(context: &PageContext, here: &str, typed: &FormData) -> PageResult {
-    let status = context.call(ShowStatus::new().brief(true)).await?;
+    let status = context.load_brief_status().await?;
     let Some(outside) = &status.outside else {
         return Ok(redirect("/settings"));
     };
@@ -231,9 +230,7 @@ impl Ways<'_> {
     }
 
     fn render_fold(&self, title: &'static str, is_open: bool, form: Html) -> Html {
-        html! {
-            details.fold open[is_open] { summary { (say(title)) } (self.context.part_form(self.here, form)) }
-        }
+        form_fold(title, is_open, self.context.part_form(self.here, form))
     }
 }
 

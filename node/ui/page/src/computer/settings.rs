@@ -1,44 +1,16 @@
-//! The parts of Settings for a company, for assistants, and for the export with the original files.
+//! The part of Settings for the export with the original files.
 
 use std::io;
 
 use allod_api::ZIP_FORMAT;
-use allod_filing::export::{Archive, ArchiveChunk};
+use allod_export::archive::{Archive, ArchiveChunk};
 use axum::body::Body;
 use futures::stream;
-use maud::{Html, ToHtml, html};
 
 use crate::{
-    framework::{PageContext, PageResult, parts::*},
-    screens::settings::{attached, export_row},
+    framework::{PageContext, PageResult},
+    screens::settings::attached,
 };
-
-/// The screens of a company's settings: each one's path, and the id of its name.
-const COMPANY_SETTINGS: [(&str, &str); 9] = [
-    (super::app_address::IN_SETTINGS, "app-page-title"),
-    ("/staff", "staff-title"),
-    ("/audit", "audit-title"),
-    ("/systems", "systems-title"),
-    ("/shop/terms", "page-serve-terms"),
-    ("/shop/recipients", "page-settings-firm-recipients"),
-    ("/shop/domain", "page-serve-site"),
-    (super::checkout::HERE, "page-checkout"),
-    ("/shop/leak", "page-serve-leak"),
-];
-
-/// Renders the cards that only a computer has.
-pub fn render_cards(context: &PageContext) -> Html {
-    let links = COMPANY_SETTINGS.map(|(path, name)| Row::plain(link_to(path, name)));
-    html! {
-        @if context.is_company() { (Card::new("page-settings-firm").part(rows(links))) }
-        (super::assistants::setting())
-    }
-}
-
-/// Renders the row of the export that includes the original files.
-pub fn render_export_row() -> Html {
-    export_row(ZIP_FORMAT, "page-leaving-do").to_html()
-}
 
 /// Sends everything as an archive, with the original files.
 pub async fn with_originals(context: &PageContext) -> PageResult {

@@ -6,7 +6,6 @@
 
 mod arrival;
 mod restore;
-mod statement_preview;
 mod word_check;
 
 use std::{
@@ -22,13 +21,15 @@ use allod_protocol::step::command::NodeKind;
 use allod_runtime::{failure::Failure, own_name::derive_node_name, system::locked};
 use allod_text::address::Address;
 use axum::{extract::DefaultBodyLimit, http::StatusCode, response::Response};
+use futures::future::BoxFuture;
 use maud::{Html, ToHtml, html};
 use strum::IntoEnumIterator;
 use tokio::{sync::oneshot, task::spawn_blocking, time::sleep};
 use zeroize::Zeroizing;
 
+use super::reachability;
 use crate::{
-    computer::{daily_backups, importing, restart},
+    computer::{daily_backups, restart},
     framework::{
         Field, FormData, Locale, Page, PageContext, PageResult, Routes, address::AddressForm,
         document::bare_screen, get, parts::*, redirect,
@@ -44,18 +45,20 @@ const BACKUP_MAX_BYTES: usize = 512 * 1024 * 1024;
 /// The step at which the folder for daily backups is chosen.
 const BACKUP_PATH: &str = "/first/backup";
 
+/// A step that a module offers a person before her home exists, to try Allod on her own files.
+pub struct Trial {
+    pub path: &'static str,
+    /// Keeps in the new home what she tried, and says how that went.
+    pub keep: for<'c> fn(&'c PageContext) -> BoxFuture<'c, Html>,
+    /// The screen on which some of that waits for her, if any does.
+    pub unfinished: fn(&PageContext) -> Option<&'static str>,
+}
+
 pub fn routes() -> Routes {
     Routes::new()
         .get_post("/first", show_welcome, save_language)
         .get_post("/first/who", ask_kind, save_kind)
         .get_post("/first/name", ask_name, save_name)
-        .route(
-            "/first/try",
-            get(statement_preview::show)
-                .post(statement_preview::read)
-                .layer(DefaultBodyLimit::disable()),
-        )
-        .post("/first/try/drop", statement_preview::drop_file)
         .get_post("/first/passphrase", ask_passphrase, save_passphrase)
         .get("/first/words", show_words)
         .get_post("/first/check", ask_words, check_words)
@@ -81,7 +84,7 @@ pub fn routes() -> Routes {
         )
 }
 
-fn screen(title: impl Title, content: &Html) -> Response {
+pub fn screen(title: impl Title, content: &Html) -> Response {
     bare_screen(StatusCode::OK, title, content)
 }
 
@@ -190,7 +193,9 @@ async fn ask_name(context: PageContext) -> Response {
             (field.render_invalid_if(context.flash.is_some()))
             (footnote("page-first-name-where"))
             (submit("page-go-on"))
-            @if !context.is_company() { div.actions { (value_button("try", "yes", "page-first-try-do")) } }
+            @if !context.is_company() && context.contribution::<Trial>().is_some() {
+                div.actions { (value_button("try", "yes", "page-first-try-do")) }
+            }
         }))
     };
     screen("page-first-name", &content)
@@ -211,11 +216,10 @@ async fn save_name(context: PageContext, sent: FormData) -> Response {
         typed.clone_into(&mut locked(&context.page.screen_state::<TypedName>().0));
     }
 
-    redirect(if sent.has("try") {
-        "/first/try"
-    } else {
-        "/first/passphrase"
-    })
+    match context.contribution::<Trial>() {
+        Some(trial) if sent.has("try") => redirect(trial.path),
+        _ => redirect("/first/passphrase"),
+    }
 }
 
 async fn ask_passphrase(context: PageContext) -> Response {
@@ -351,15 +355,14 @@ async fn check_words(context: PageContext, sent: FormData) -> Response {
 
     start_node(&context, on_created, passphrase.clone()).await;
     let has_keyring_failed = keyring && !context.page.set_keyring(Some(passphrase)).await;
-    let is_imported = match statement_preview::take(&context) {
-        Some(upload) => Some(importing::import_trial(&context, upload).await),
-        None => None,
+    let tried = match context.contribution::<Trial>() {
+        Some(trial) => (trial.keep)(&context).await,
+        None => Html::default(),
     };
 
     let message = html! {
         (say("page-first-check-right"))
-        @if is_imported == Some(true) { " " (say("page-first-try-kept")) }
-        @if is_imported == Some(false) { " " (failure_text("page-first-try-not-in")) }
+        (tried)
         @if has_keyring_failed { " " (failure_text("page-keyring-failed")) }
     };
     context.redirect_with_message(BACKUP_PATH, message)
@@ -397,11 +400,12 @@ async fn save_backup_folder(context: PageContext, sent: FormData) -> PageResult 
 
 fn path_after_backup(context: &PageContext) -> &'static str {
     if context.is_company() {
-        super::reachability::IN_SETUP
-    } else if importing::has_unfinished_files(context) {
-        "/import/done"
+        reachability::IN_SETUP
     } else {
-        "/first/details"
+        let trial = context.contribution::<Trial>();
+        trial
+            .and_then(|trial| (trial.unfinished)(context))
+            .unwrap_or("/first/details")
     }
 }
 

@@ -93,7 +93,7 @@ async fn unlock_screen(context: &PageContext, words: &str, wrong: Option<&str>) 
     };
 
     let content = html! {
-        (PageHeader::new(title).badge(icon_badge(Tone::Plain, Icon::Lock)).line(lead))
+        (PageHeader::new(title).icon(Icon::Lock).line(lead))
         @if let Some(wrong) = wrong {
             div.note #said { span.late { (say(wrong)) } }
         } @else if revocation_waits {

@@ -31,7 +31,7 @@ pub fn item() -> NewsItem {
 }
 
 async fn ask(context: PageContext) -> PageResult {
-    if !context.call(ShowStatus::new().brief(true)).await?.replaced {
+    if !context.load_brief_status().await?.replaced {
         return Ok(redirect("/"));
     }
     context.sheet("upgrade-title").show(html! {

@@ -2,6 +2,7 @@
 
 use allod_api::{RevokeWithSheet, Secret, SheetRevocationJson, SweptCompanyJson};
 use allod_client::ClientError;
+use allod_messages::delivery::failing_relays_message;
 use allod_protocol::step::command::Delivery;
 use axum::extract::Multipart;
 use maud::html;
@@ -27,10 +28,10 @@ fn sheet_screen(context: &PageContext, form: &SheetForm) -> PageResult {
     context.sheet("devices-lost-title").show(html! {
         (heading("devices-lost-title", "devices-lost-lead"))
         @if context.may_ask_for_words() {
-            form.stack method="post" enctype="multipart/form-data" action=(context.form_action(HERE)) data-still {
+            (context.upload_form(HERE, html! {
                 (form.render_fields())
                 (decision("devices-lost-line", no, main_button("devices-lost-do")))
-            }
+            }))
             (card(fold("devices-lost-no-sheet", paragraph("devices-lost-no-sheet-how"))))
         } @else {
             (Notice::new(Icon::Lock, "restore-not-after-code"))
@@ -93,6 +94,6 @@ fn company_row(company: &SweptCompanyJson) -> Row {
         .badge(icon_badge(tone, Icon::TakeBack))
         .line(html! {
             (say_about(company.message_id(), &company.peer))
-            @if let Some(cause) = allod_messages::delivery::failing_relays_message(company) { " " (cause) }
+            @if let Some(cause) = failing_relays_message(company) { " " (cause) }
         })
 }

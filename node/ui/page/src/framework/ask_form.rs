@@ -219,12 +219,11 @@ fn render_computed_answers(form: &FormData) -> Html {
     let asks_for_computed = computed
         .iter()
         .any(|(name, _)| matches!(form.value(name), "needed" | "optional"));
-    html! {
-        details.fold open[asks_for_computed] {
-            summary { (say("page-asking-answers")) }
-            div.part { (footnote("page-asking-answers-how")) (render_detail_rows(form, computed)) }
-        }
-    }
+    let content = html! {
+        (footnote("page-asking-answers-how"))
+        (render_detail_rows(form, computed))
+    };
+    fold_open_if("page-asking-answers", asks_for_computed, content)
 }
 
 /// Renders the choice of standard and custom details, with `computed` between them.

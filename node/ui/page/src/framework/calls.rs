@@ -5,7 +5,7 @@
 
 use allod_api::{
     FieldJson, GrantDirection, GrantJson, Items, ListGrants, OptionalWord, PeerJson, PreviewGrant,
-    ReadFields, Request, ShowPeer,
+    ReadFields, Request, ShowGrant, ShowPeer, ShowStatus, StatusJson,
 };
 use allod_client::{Client, ClientError, JsonRequest, PendingAnswer, parse_answer};
 use allod_protocol::{model::refusal::Code, step::command::NodeKind};
@@ -125,6 +125,16 @@ impl PageContext {
     /// Fetches the relationship with this petname or id.
     pub async fn load_peer(&self, name: &str) -> Result<PeerJson, PageError> {
         self.call(ShowPeer::new(name)).await
+    }
+
+    /// Loads one grant without its entries and uses.
+    pub async fn load_grant(&self, id: &str) -> Result<GrantJson, PageError> {
+        Ok(self.call(ShowGrant::new(id).brief(true)).await?.grant)
+    }
+
+    /// Loads the node's status in its brief form.
+    pub async fn load_brief_status(&self) -> Result<StatusJson, PageError> {
+        self.call(ShowStatus::new().brief(true)).await
     }
 
     /// Fetches the grants that were given to this peer, or to all, in any state.

@@ -18,7 +18,7 @@ use super::{
 };
 
 /// The page asks for the passphrase after this long without a click.
-pub const IDLE_MAX: Duration = Duration::from_secs(30 * 60);
+pub const IDLE_MAX: Duration = Duration::from_mins(30);
 /// The header that the script sets when it refreshes without a click.
 pub const AUTO_REFRESH_HEADER: &str = "x-by-itself";
 

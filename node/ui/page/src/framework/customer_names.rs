@@ -5,13 +5,17 @@
 //! the browser's history would keep.
 
 use allod_api::{CustomerNameJson, KnownNameJson, PeerJson, ShowCustomerNames, ThreadJson};
-use allod_messages::{customers, fields};
+use allod_messages::{
+    customers::{self, name},
+    fields,
+};
 use allod_protocol::peer::petname::strip_badges;
 use futures::FutureExt;
 use itertools::Itertools;
 use maud::{Html, html};
 
 use super::{bdi, context::PageContext, marked, page_error::PageError, parts::*};
+use crate::framework::customer_path;
 
 /// An answer that says who a peer is.
 pub trait Named {
@@ -124,4 +128,9 @@ pub fn petname_text(peer: &impl Named) -> String {
 /// Renders the tag of a customer whose short number another has too. It is empty for any other.
 pub fn shared_number_tag(who: &CustomerNameJson) -> Html {
     html! { @if who.shares_number { " " (tag(Tone::Ask, "customers-shared-number")) } }
+}
+
+/// A customer's name as a link to their screen.
+pub fn link(who: &CustomerNameJson) -> Html {
+    link_to(customer_path(&who.person), name(&locale(), who))
 }

@@ -1,5 +1,6 @@
 //! Shared form controls.
 
+use allod_runtime::passphrase::generate_suggestion;
 use maud::{Html, Output, ToHtml, html};
 
 use super::{context::PageContext, form_data::FormData, parts::*};
@@ -117,7 +118,7 @@ impl<'f> Field<'f> {
             value: sent.untrimmed(name),
             ..Field::passphrase(name, label)
         };
-        let suggestion = allod_runtime::passphrase::generate_suggestion();
+        let suggestion = generate_suggestion();
 
         html! {
             (field("p1", label.markup()).render_invalid_if(is_wrong))
@@ -351,6 +352,14 @@ impl PageContext {
         self.form_with_class("actions", action.as_ref(), content)
     }
 
+    /// A form that can send files. Live updates leave its screen alone.
+    pub fn upload_form(&self, action: &str, content: Html) -> Html {
+        html! {
+            form.stack method="post" enctype="multipart/form-data"
+                action=(self.form_action(action)) data-still { (content) }
+        }
+    }
+
     fn form_with_class(&self, class: &str, action: &str, content: Html) -> Html {
         html! { form class=(class) method="post" action=(self.form_action(action)) { (content) } }
     }
@@ -374,7 +383,7 @@ impl PageContext {
         fields: Html,
     ) -> Html {
         let form = self.part_form(action, html! { (fields) (secondary_submit(button)) });
-        html! { details.fold { summary { (summary.markup()) } (form) } }
+        form_fold(summary, false, form)
     }
 
     /// Renders a sheet's [`decision`] between a link to `cancel_path` and a button that submits

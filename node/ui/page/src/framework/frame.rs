@@ -2,9 +2,12 @@
 
 use allod_api::{ErrorBody, ErrorId, RELOCATION_UNDER_WAY};
 use allod_client::ClientError;
-use allod_messages::{Facts, failure::error_json, locale::bdi};
-use allod_protocol::model::refusal::Code;
-use allod_protocol::peer::petname;
+use allod_messages::{
+    Facts,
+    failure::{error_json, http_status},
+    locale::bdi,
+};
+use allod_protocol::{model::refusal::Code, peer::petname};
 use allod_runtime::failure::Failure;
 use axum::{
     http::{StatusCode, header::REFRESH},
@@ -27,9 +30,6 @@ use super::{
 pub enum Tab {
     /// On a company's page, this is the counter.
     Today,
-    Bills,
-    Contracts,
-    Spending,
     /// On a company's page, this stands for Customers or Requests.
     Companies,
     /// On a company's page, this stands for Customers.
@@ -38,7 +38,8 @@ pub enum Tab {
     /// On a person's page, this stands for Companies.
     Messages,
     Requests,
-    Offers,
+    /// The place of a module: its path, the id of its name, and its icon.
+    Added(&'static str, &'static str, Icon),
     Help,
     Settings,
     /// The results of the search, which are under none of the places.
@@ -50,15 +51,12 @@ impl Tab {
     const fn link(self) -> (&'static str, &'static str, Icon) {
         match self {
             Self::Today => ("/", "page-place-today", Icon::Home),
-            Self::Bills => ("/documents", "documents-place", Icon::Bill),
-            Self::Contracts => ("/contracts", "contracts-place", Icon::Contract),
-            Self::Spending => ("/insights", "insights-place", Icon::Chart),
             Self::Companies => ("/companies", "page-place-companies", Icon::Shop),
             Self::Data => ("/data", "page-place-data", Icon::Person),
             Self::Customers => ("/customers", "page-place-customers", Icon::Person),
             Self::Messages => ("/messages", "threads-place", Icon::Message),
             Self::Requests => ("/requests", "label-requests", Icon::Clock),
-            Self::Offers => ("/shop/offers", "label-offers", Icon::Offer),
+            Self::Added(path, name, icon) => (path, name, icon),
             Self::Help => ("/help", "page-help", Icon::Question),
             Self::Search => ("/search", "page-search", Icon::Search),
             Self::Settings => ("/settings", "page-place-settings", Icon::Settings),
@@ -158,7 +156,7 @@ impl Screen<'_> {
                 (home_link())
                 @if !context.is_phone() { (self.search()) }
                 nav.places aria-label=(say_text("page-places")) {
-                    ul { @for tab in context.page.features().tabs(context.is_company()) { (tab_item(*tab)) } }
+                    ul { @for tab in self.places() { (tab_item(tab)) } }
                 }
                 ul.spare {
                     (tab_item(Tab::Help))
@@ -173,10 +171,26 @@ impl Screen<'_> {
         }
     }
 
+    /// The places of the main navigation.
+    fn places(&self) -> Vec<Tab> {
+        let context = self.context;
+        let mut places = vec![Tab::Today];
+        places.extend(
+            context
+                .page
+                .modules()
+                .flat_map(|module| module.tabs(context.is_company())),
+        );
+        if !context.lists_customers() {
+            places.extend([Tab::Companies, Tab::Data]);
+        }
+        places
+    }
+
     /// Renders the one search. A company's finds customers.
     fn search(&self) -> Html {
         let context = self.context;
-        let (path, label) = if context.is_company() {
+        let (path, label) = if context.lists_customers() {
             ("/customers", say_text("page-search-customers"))
         } else {
             ("/search", say_text("page-search"))
@@ -199,7 +213,7 @@ impl Screen<'_> {
     /// The place to highlight. A screen that a person and a company share may stand under another
     /// place for each.
     fn current_tab(&self, tab: Tab) -> Tab {
-        let is_company = self.context.is_company();
+        let is_company = self.context.lists_customers();
         let is_request = self.context.current_uri.path().starts_with("/requests");
         match tab {
             Tab::Companies if is_company && is_request => Tab::Requests,
@@ -293,10 +307,7 @@ impl PageContext {
             }
             ClientError::Rejected(error) => {
                 let code = error.code.known().unwrap_or(Code::Failed);
-                (
-                    rejection_title(&error.id, code),
-                    allod_messages::failure::http_status(code),
-                )
+                (rejection_title(&error.id, code), http_status(code))
             }
             ClientError::NotRunning if self.page.host().is_first_visit() => {
                 return redirect("/first").into();
@@ -343,7 +354,7 @@ impl PageContext {
 
     /// The row by which a sheet says that taking back cancels the move, if Allod is moving.
     pub async fn cancelled_move_row(&self) -> Result<Option<Row>, PageError> {
-        let status = self.call(allod_api::ShowStatus::new().brief(true)).await?;
+        let status = self.load_brief_status().await?;
         let row = Row::new("relocation-cancels").badge(icon_badge(Tone::Ask, Icon::Warning));
         Ok(status.moving.then_some(row))
     }

@@ -302,10 +302,10 @@ fn describe_entry(entry: &EntryJson) -> Option<HistoryEvent> {
 
 /// Describes an entry in which a web shop reports what it did with an order's loan, if it is one.
 fn describe_order_use(entry: &EntryJson) -> Option<HistoryEvent> {
-    let id = match (entry.summary_of.id.as_str(), Direction::from_entry(entry)) {
-        ("log-order-label", Direction::Received) => "page-happened-order-label",
-        ("log-order-passed", Direction::Received) => "page-happened-order-passed",
-        ("log-order-invoice", Direction::Received) => "page-happened-order-invoice",
+    let id = match (entry.summary_of.id.as_str(), direction_of(entry)) {
+        ("log-order-label", EntryDirection::Received) => "page-happened-order-label",
+        ("log-order-passed", EntryDirection::Received) => "page-happened-order-passed",
+        ("log-order-invoice", EntryDirection::Received) => "page-happened-order-invoice",
         _ => return None,
     };
     let sentence = say(msg!(
@@ -342,32 +342,20 @@ fn describe_download(entry: &EntryJson, selectors: Vec<&str>) -> HistoryEvent {
     }
 }
 
-/// Which side wrote a log entry.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Direction {
-    Sent,
-    Received,
-}
-
-impl Direction {
-    fn from_entry(entry: &EntryJson) -> Self {
-        if entry.direction == EntryDirection::Sent {
-            Self::Sent
-        } else {
-            Self::Received
-        }
-    }
+/// The direction of an entry. One that this version does not know counts as received.
+fn direction_of(entry: &EntryJson) -> EntryDirection {
+    entry.direction.known().unwrap_or(EntryDirection::Received)
 }
 
 /// The id of the message that describes an entry, or `None` if the history leaves the entry out.
 fn message_id(entry: &EntryJson) -> Option<&'static str> {
-    use Direction::{Received, Sent};
+    use EntryDirection::{Received, Sent};
 
     let summary_id = entry.summary_of.id.as_str();
     let summary_id = summary_id.strip_suffix("-naming").unwrap_or(summary_id);
     let by_rule = text_fact(entry, "by") == "rule";
 
-    let id = match (summary_id, Direction::from_entry(entry)) {
+    let id = match (summary_id, direction_of(entry)) {
         ("log-passed", Received) => "page-happened-passed",
         ("log-used" | "log-used-and-kept", Received) => "page-happened-used",
         ("log-kept", Received) => "page-happened-kept",
@@ -439,8 +427,8 @@ fn main_sentence(id: &str, entry: &EntryJson, selectors: &[&str]) -> Html {
 fn recipients_sentence(entry: &EntryJson) -> Option<Html> {
     let peer = &entry.peer;
     let names = text_fact(entry, "recipients");
-    match (entry.summary_of.id.as_str(), Direction::from_entry(entry)) {
-        ("log-granted-naming", Direction::Sent) => {
+    match (entry.summary_of.id.as_str(), direction_of(entry)) {
+        ("log-granted-naming", EntryDirection::Sent) => {
             Some(say(msg!("page-happened-may-pass", peer, names)))
         }
         ("log-purged-naming", _) => Some(say(msg!("page-happened-not-reached", names))),
@@ -482,11 +470,7 @@ fn list_kinds(selectors: &[&str]) -> Html {
         let (kind, _, _) = fields::split_path(selector);
         kinds.insert(kind);
     }
-    join_short_list(
-        kinds
-            .into_iter()
-            .map(|kind| bdi(&fields::kind_label(&locale(), kind))),
-    )
+    join_short_list(kinds.into_iter().map(record_kind_name))
 }
 
 /// How many uses an entry reports, at least one. A report counts each field, but reading a whole

@@ -15,7 +15,7 @@ use super::{context::PageContext, parts::*};
 
 /// How long before a lapse the company is warned. A computer that runs renews its leases at
 /// least twice a day, so only a silent customer comes this close.
-const COMPANY_WARNED_FOR: Duration = Duration::from_secs(3 * 86_400);
+const COMPANY_WARNED_FOR: Duration = Duration::from_hours(3 * 24);
 
 /// When the first of these grants lapses or lapsed, if one does before its end.
 pub fn first<'g>(grants: impl IntoIterator<Item = &'g GrantJson>) -> Option<Timestamp> {

@@ -35,7 +35,7 @@ impl PageContext {
     /// Renders the tabs within Companies, or within Customers on a company's page. Its Messages and
     /// Requests are places of their own, and have none.
     pub async fn companies_tabs(&self, current_path: &str) -> Result<Html, PageError> {
-        if self.is_company() {
+        if self.lists_customers() {
             if matches!(current_path, "/messages" | "/requests") {
                 return Ok(Html::default());
             }
@@ -68,27 +68,6 @@ impl PageContext {
         Ok(self.has_connected_company().await?
             || !self.list_first_page(ListRelays::new()).await?.is_empty())
     }
-}
-
-/// Returns where a company is redirected from this path, if its screen is only for a person.
-pub fn company_redirect_target(path: &str) -> Option<&'static str> {
-    let segments: Vec<&str> = path.split('/').skip(1).collect();
-    let target = match segments[..] {
-        ["companies"] | ["companies", "find" | "found" | "search" | "add"] => "/customers",
-        ["terms"] | ["terms", "choose" | "letter"] => "/shop/terms",
-        ["requests", "new" | "correct"] => "/requests",
-        ["import", "how", _] | ["mail", ..] => "/import",
-        [
-            "buy" | "correct" | "corrections" | "insights" | "payments" | "answers" | "move"
-            | "rules" | "happened" | "search",
-            ..,
-        ]
-        | ["documents" | "contracts" | "devices" | "resume", ..]
-        | ["settings", "backup", ..]
-        | ["first", "details"] => "/",
-        _ => return None,
-    };
-    Some(target)
 }
 
 /// The screen of a company's customer, by the id of the relationship.

@@ -16,10 +16,10 @@ use jiff::{Span, civil::Date};
 use maud::{Html, Output, ToHtml, html};
 use serde::de::DeserializeOwned;
 
-use super::{Page, context::PageContext, parts::*};
+use super::{Host, Page, context::PageContext, parts::*};
 
 /// A deadline is near from this long before it.
-pub const NEAR_DEADLINE: Duration = Duration::from_secs(3 * 86_400);
+pub const NEAR_DEADLINE: Duration = Duration::from_hours(3 * 24);
 /// A deadline within this many days comes before everything that has none.
 const SOON_DAYS: i64 = 14;
 /// "Remind me later" hides an item for at most this many days.
@@ -485,7 +485,7 @@ impl NewsContext {
     }
 
     /// The program that serves the page.
-    pub fn host(&self) -> &dyn super::Host {
+    pub fn host(&self) -> &dyn Host {
         self.page.host()
     }
 

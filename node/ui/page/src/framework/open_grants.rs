@@ -16,12 +16,13 @@ use itertools::Itertools;
 use maud::Html;
 
 use super::{
+    bdi,
     context::PageContext,
     lapse,
     navigation::revoke_path,
     overview::Overview,
     page_error::PageError,
-    parts::{locale, say},
+    parts::{locale, row_link, say},
 };
 
 /// The given grants that have not ended.
@@ -88,24 +89,23 @@ impl OpenGrants {
     /// value, and the others keep the old one.
     #[must_use]
     pub fn following_changes(&self) -> Self {
-        let follows = |grant: &&Arc<GrantJson>| {
+        self.filtered(|grant| {
             grant.state == GrantState::Active
                 && matches!(grant.mode.known(), Some(Mode::Follow | Mode::Reference))
-        };
-        Self {
-            grants: self.grants.iter().filter(follows).cloned().collect(),
-            overview: self.overview.clone(),
-        }
+        })
     }
 
     /// The grants that lend a value which last changed at this time: all but the copies that were
     /// lent once before it.
     #[must_use]
     pub fn lending_value_of(&self, changed_at: Option<Timestamp>) -> Self {
-        let has_it =
-            |grant: &&Arc<GrantJson>| grant.mode != Mode::Once || Some(grant.from.0) >= changed_at;
+        self.filtered(|grant| grant.mode != Mode::Once || Some(grant.from.0) >= changed_at)
+    }
+
+    fn filtered(&self, is_kept: impl Fn(&GrantJson) -> bool) -> Self {
+        let kept = self.grants.iter().filter(|grant| is_kept(grant));
         Self {
-            grants: self.grants.iter().filter(has_it).cloned().collect(),
+            grants: kept.cloned().collect(),
             overview: self.overview.clone(),
         }
     }
@@ -337,6 +337,16 @@ impl Holding {
         } else {
             say(msg!("page-until-some", until))
         }
+    }
+
+    /// The link that takes back all that the company holds.
+    #[must_use]
+    pub fn take_back_link(&self) -> Html {
+        row_link(
+            revoke_path(&self.peer, &[]),
+            "page-take-back",
+            bdi(&self.peer),
+        )
     }
 }
 

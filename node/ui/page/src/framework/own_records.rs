@@ -1,5 +1,7 @@
 //! Fetches the user's own records for several screens.
 
+use std::time::Duration;
+
 use allod_api::{FieldJson, ReadHistory, SetFields, SetItemJson, Text};
 use allod_client::JsonRequest;
 use allod_messages::fields::{self, ME};
@@ -12,7 +14,7 @@ use super::{
 /// How many versions of a value are read.
 const VERSIONS_MAX: usize = 50;
 /// How long a page waits for the search index.
-const INDEX_TIMEOUT: std::time::Duration = std::time::Duration::from_secs(2);
+const INDEX_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// Calls a route that needs the search index. If the index is still being built, after unlocking or
 /// a large import, returns a waiting screen instead.

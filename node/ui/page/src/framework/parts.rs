@@ -19,17 +19,19 @@ mod row;
 mod table;
 mod tag;
 
+use allod_api::MaybeTime;
 pub use allod_messages::locale::locale;
 use allod_messages::{
     Lang, Message,
-    locale::{bdi, marked, warning_span},
+    fields::{kind_label, selector_label},
+    locale::{bdi, marked, timestamp_of, warning_span},
 };
 use maud::{Html, ToHtml, html};
 
 pub use self::{
     card::{
         Card, Notice, card, decision, empty_state, even_sides, fact, facts, fold, fold_open_if,
-        help_link, sides, tabs,
+        form_fold, help_link, sides, tabs,
     },
     header::{Figure, PageHeader, figures, heading, headline},
     icon::Icon,
@@ -297,4 +299,30 @@ pub fn quoted(words: &str) -> Html {
 /// Renders the words that two people compare.
 pub fn word_list(words: &[String]) -> Html {
     html! { ol.words lang="en" { @for word in words { li { (word) } } } }
+}
+
+/// A [`decision`] between the main button and a link to `path` that says "Not now".
+pub fn confirm_or_leave(line: impl Phrase, button: impl Phrase, path: impl AsRef<str>) -> Html {
+    let leave = secondary_button_to(path, "page-not-now");
+    decision(line, leave, main_button(button))
+}
+
+/// A hint that starts with a capital letter.
+pub fn sentence_hint(text: Html) -> Html {
+    html! { span.hint.sentence { (text) } }
+}
+
+/// Says until when something lasts, or that it has no end.
+pub fn say_until(end: &impl MaybeTime) -> Html {
+    locale().until(timestamp_of(end))
+}
+
+/// The name of what a selector covers, in the language of the page.
+pub fn selector_name(selector: &str) -> Html {
+    bdi(&selector_label(&locale(), selector))
+}
+
+/// The name of a kind of record, in the language of the page.
+pub fn record_kind_name(kind: &str) -> Html {
+    bdi(&kind_label(&locale(), kind))
 }

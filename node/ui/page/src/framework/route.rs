@@ -15,10 +15,7 @@ use axum::{
 };
 use futures::{FutureExt, future::BoxFuture};
 
-use super::{
-    Locale, Page, context::PageContext, form_data::FormData, frame::redirect,
-    navigation::company_redirect_target,
-};
+use super::{Locale, Page, context::PageContext, form_data::FormData, frame::redirect};
 
 /// A screen does without the labels if the node is too busy to give them.
 const LABELS_TIMEOUT: Duration = Duration::from_secs(1);
@@ -68,7 +65,7 @@ impl_handler!(|params, form| params: String, form: FormData);
 #[derive(Default)]
 #[must_use]
 pub struct Routes {
-    pub(crate) router: Router<Page>,
+    pub router: Router<Page>,
     paths: Vec<String>,
 }
 
@@ -107,12 +104,15 @@ impl Routes {
     }
 
     /// Adds the routes of other modules.
-    pub fn merge<const N: usize>(mut self, modules: [fn() -> Self; N]) -> Self {
-        for routes in modules {
-            let routes = routes();
-            self.router = self.router.merge(routes.router);
-            self.paths.extend(routes.paths);
-        }
+    pub fn merge<const N: usize>(self, modules: [fn() -> Self; N]) -> Self {
+        modules
+            .into_iter()
+            .fold(self, |all, routes| all.join(routes()))
+    }
+
+    pub(super) fn join(mut self, other: Self) -> Self {
+        self.router = self.router.merge(other.router);
+        self.paths.extend(other.paths);
         self
     }
 
@@ -154,7 +154,10 @@ async fn run_screen(
     form: FormData,
 ) -> Response {
     if context.is_company()
-        && let Some(target) = company_redirect_target(context.current_uri.path())
+        && let Some(target) = context
+            .page
+            .modules()
+            .find_map(|module| module.company_redirect(context.current_uri.path()))
     {
         return redirect(target);
     }

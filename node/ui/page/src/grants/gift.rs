@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use allod_api::{GiveBack, GrantJson, INVOICE_KIND, ShowGrant, Url};
+use allod_api::{GiveBack, GrantJson, INVOICE_KIND, Url};
 use allod_messages::fields::{kind_label, split_path};
 use allod_protocol::step::command::GrantState;
 use maud::{Html, ToHtml, html};
@@ -100,7 +100,7 @@ fn grant_row(context: &PageContext, grant: &GrantJson) -> Row {
 }
 
 async fn confirm(context: PageContext, id: String) -> PageResult {
-    let grant = context.call(ShowGrant::new(&id).brief(true)).await?.grant;
+    let grant = context.load_grant(&id).await?;
     let context = context.with_wording_for(&grant.peer).await;
     let peer = &grant.peer;
     let holding = Holding::of(&grant);
@@ -110,14 +110,13 @@ async fn confirm(context: PageContext, id: String) -> PageResult {
         Holding::EndedGift => ("page-gift-remove-title", "page-gift-remove-what"),
     };
 
-    let no = secondary_button_to(company_path(peer), "page-not-now");
     let form = html! {
         @match holding {
             Holding::Loan => {},
             Holding::RunningGift => (card(Choice::checkbox("remove", "remove", "yes").label("page-refuse-remove"))),
             Holding::EndedGift => (hidden_field("remove", "yes")),
         }
-        (decision(outcome, no, main_button(holding.action_id())))
+        (confirm_or_leave(outcome, holding.action_id(), company_path(peer)))
     };
     context.sheet(holding.action_id()).show(html! {
         (heading(say_about(title, peer), list_peer_details(&grant.selectors)))
@@ -129,7 +128,7 @@ async fn give_back(context: PageContext, id: String, sent: FormData) -> PageResu
     context
         .call(GiveBack::new(&id).remove(sent.value("remove") == "yes"))
         .await?;
-    let grant = context.call(ShowGrant::new(id).brief(true)).await?.grant;
+    let grant = context.load_grant(&id).await?;
     Ok(redirect(company_path(&grant.peer)))
 }
 

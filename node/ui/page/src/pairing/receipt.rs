@@ -52,7 +52,7 @@ pub fn row(context: &PageContext, company: &PeerJson) -> Html {
     }
 
     let row = Row::new(link_to(path(&company.id), "page-receipt"))
-        .badge(icon_badge(Tone::Plain, Icon::Bill))
+        .icon(Icon::Bill)
         .line(render_number(company));
     card(rows([row]))
 }
@@ -237,9 +237,13 @@ impl Receipt<'_> {
         }
     }
 
-    fn take_back_button(&self) -> Html {
-        let take_back = revoke_path(&self.company.peer, &[]);
-        html! { @if !self.loans.grants.is_empty() { (secondary_button_to(take_back, "page-take-back")) } }
+    /// The button that takes back the running loans, if there are any, beside `main`.
+    fn render_buttons(&self, main: Html) -> Html {
+        let path = revoke_path(&self.company.peer, &[]);
+        let take_back = html! {
+            @if !self.loans.grants.is_empty() { (secondary_button_to(path, "page-take-back")) }
+        };
+        decision(Html::default(), take_back, main)
     }
 
     fn about_company(&self, id: &'static str) -> Message {
@@ -272,7 +276,7 @@ impl Receipt<'_> {
             @if let Some(obstacle) = self.obstacle() { (obstacle) }
             @if is_relayed { (self.reconnect_link()) }
             (context.section(Section::OnReceipt(self.company)).await?)
-            (decision(Html::default(), self.take_back_button(), done_button()))
+            (self.render_buttons(done_button()))
         })
     }
 
@@ -315,7 +319,7 @@ impl Receipt<'_> {
             @if let Some(obstacle) = obstacle { (obstacle) }
             (card(html! { (to) (self.loans.facts) }))
             (self.reconnect_link())
-            (decision(Html::default(), self.take_back_button(), today_button()))
+            (self.render_buttons(today_button()))
         })
     }
 
@@ -343,7 +347,7 @@ impl Receipt<'_> {
         self.context.sheet("page-receipt-unanswered").show(html! {
             div #outcome role="status" { (header) }
             (card(&self.loans.facts))
-            (decision(Html::default(), self.take_back_button(), scan))
+            (self.render_buttons(scan))
         })
     }
 
@@ -367,12 +371,16 @@ impl Receipt<'_> {
             }
             _ => (Icon::Check, say(self.about_company("page-receipt-heard"))),
         };
-        let buttons = decision(Html::default(), self.take_back_button(), done_button());
-        self.show_state("page-taken-title", icon, line, buttons)
+        self.show_state(
+            "page-taken-title",
+            icon,
+            line,
+            self.render_buttons(done_button()),
+        )
     }
 
     fn show_ended(&self, (title, line): (&'static str, &'static str)) -> PageResult {
-        let buttons = decision(Html::default(), self.take_back_button(), done_button());
+        let buttons = self.render_buttons(done_button());
         self.show_state(
             title,
             Icon::TakeBack,
@@ -383,9 +391,7 @@ impl Receipt<'_> {
 
     /// Shows a check-in that lends nothing at present, above what the company has by other loans.
     fn show_state(&self, title: &'static str, icon: Icon, line: Html, buttons: Html) -> PageResult {
-        let header = PageHeader::new(title)
-            .badge(icon_badge(Tone::Plain, icon))
-            .line(line);
+        let header = PageHeader::new(title).icon(icon).line(line);
         self.context.sheet(title).show(html! {
             div #outcome role="status" { (header) }
             (Card::new("page-receipt-still").part(&self.loans.facts))

@@ -12,7 +12,7 @@ use allod_protocol::{model::refusal::Code, peer::pairing::invitation::parse_scan
 use maud::{Html, html};
 
 use super::{
-    Aim, accept, refuse, relays_question, render_code_form,
+    Aim, accept, refuse, relays_question,
     request_sheet::{self, render_stranger},
 };
 use crate::{
@@ -97,15 +97,14 @@ async fn connect_question(
         None => ("page-invitation-title".into(), Html::default(), None),
     };
 
-    let no = secondary_button_to("/", "page-not-now");
     let form = html! {
         (hidden_field("text", typed))
         (hidden_field("connect", "yes"))
-        (decision("page-invitation-words", no, main_button("label-connect")))
+        (confirm_or_leave("page-invitation-words", "label-connect", "/"))
     };
     context.sheet(&title).show(html! {
         (heading(title, identity))
         (render_namesake(namesake))
-        (render_code_form(context, form))
+        (context.upload_form("/connect", form))
     })
 }

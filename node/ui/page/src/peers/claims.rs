@@ -4,6 +4,7 @@
 use allod_api::{AcceptBackup, DeclineBackup, DoubtJson, ForgetPeer, PeerJson};
 use maud::{Html, html};
 
+use super::describe_doubt;
 use crate::framework::{
     Field, FormData, PageContext, PageResult, Routes, company_path, customer_names::petname_text,
     customer_path, parts::*, redirect,
@@ -51,7 +52,7 @@ async fn claim_sheet(context: PageContext, name: String) -> PageResult {
         .sheet(msg!("page-claim-title", peer = &shown_name))
         .show(html! {
             (headline(say_about("page-claim-title", &shown_name)))
-            (paragraph(super::describe_doubt(&peer, claim)))
+            (paragraph(describe_doubt(&peer, claim)))
             (context.form(claim_path(&peer), form))
         })
 }
@@ -99,11 +100,10 @@ async fn decide(context: PageContext, name: String, sent: FormData) -> PageResul
 
 async fn reconnect_sheet(context: PageContext, name: String) -> PageResult {
     let peer = context.load_peer(&name).await?;
-    let no = secondary_button_to(company_path(&name), "page-not-now");
-    let buttons = decision(
+    let buttons = confirm_or_leave(
         say_about("page-again-what", &name),
-        no,
-        main_button("page-again-link"),
+        "page-again-link",
+        company_path(&name),
     );
     context
         .sheet(msg!("page-again-title", peer = &name))

@@ -14,11 +14,11 @@ use maud::{Html, html};
 
 use crate::framework::{
     LINES_PER_PAGE, NewsContext, NewsItem, Rank, bdi, company_path, list_held_details,
-    list_own_details, parts::*, timestamp_of,
+    list_own_details, parts::*,
 };
 
 /// How long Today keeps showing it after the peer's time to read has run out.
-const SHOWN_AFTER: Duration = Duration::from_secs(30 * 86_400);
+const SHOWN_AFTER: Duration = Duration::from_hours(30 * 24);
 /// The screen that adds a relay, and asks for the login of a proxy.
 const RELAYS_PATH: &str = "/settings/relays";
 
@@ -166,7 +166,7 @@ fn describe_delivery(peer: &PeerJson, undelivered: &UndeliveredRevocationsJson) 
 
 /// Says how long the peer can read its copy.
 fn describe_access(undelivered: &UndeliveredRevocationsJson) -> Html {
-    let until = locale().until(timestamp_of(&undelivered.readable_until));
+    let until = say_until(&undelivered.readable_until);
     let reading = copy_access(undelivered).as_str().to_owned();
     say(msg!("page-undelivered-line", until, reading))
 }

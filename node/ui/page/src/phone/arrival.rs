@@ -40,7 +40,7 @@ pub fn on_welcome(context: &PageContext) -> Html {
         (ArrivalForm::default().render_code_field())
         (secondary_submit("relocation-in-do"))
     };
-    html! { (Card::new("relocation-in-safari").padded(arrival::render_form(context, fields))) }
+    html! { (Card::new("relocation-in-safari").padded(context.upload_form(HERE, fields))) }
 }
 
 async fn ask(context: PageContext) -> Response {
@@ -75,10 +75,7 @@ fn staged_screen(context: &PageContext, form: &ArrivalForm) -> Response {
     };
     let new_code = html! { (form.render_code_field()) (secondary_submit("relocation-in-do")) };
     let ways_out = Card::untitled()
-        .part(fold(
-            "relocation-code",
-            arrival::render_form(context, new_code),
-        ))
+        .part(fold("relocation-code", context.upload_form(HERE, new_code)))
         .part(choice(
             "relocation-staged-gone",
             "force",
@@ -123,14 +120,14 @@ async fn decide(context: PageContext, sent: FormData) -> Response {
         return redirect("/");
     } else if sent.has("remove") {
         phone.erase_home("/").await.map(|()| redirect("/"))
-    } else if sent.has("force") {
-        phone
-            .start_staged_home(Confirmation::Owner)
-            .await
-            .map(|()| arrived(&context))
     } else {
+        let confirmation = if sent.has("force") {
+            Confirmation::Owner
+        } else {
+            Confirmation::Relay
+        };
         phone
-            .start_staged_home(Confirmation::Relay)
+            .start_staged_home(confirmation)
             .await
             .map(|()| arrived(&context))
     };

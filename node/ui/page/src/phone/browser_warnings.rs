@@ -17,7 +17,7 @@ use crate::{
 /// Says who can change the app.
 pub fn trust(context: &PageContext) -> Html {
     let row = Row::new(bdi(&context.phone().browser().host))
-        .badge(icon_badge(Tone::Plain, Icon::Phone))
+        .icon(Icon::Phone)
         .line("phone-trust");
     card(rows([row]))
 }
@@ -39,11 +39,6 @@ fn is_same_domain(host: &str, other: &str) -> bool {
         |rest| rest.split('/').nth(1).map(Into::into),
     );
     other.is_some_and(|other| sender_names::is_same_domain(&other, host))
-}
-
-/// Warns if the app shares its domain with one of the company's `hosts`.
-pub async fn before_lending(context: &PageContext, hosts: &[String]) -> Result<Html, PageError> {
-    Ok(shared_domain(context, hosts))
 }
 
 /// Offers a backup while a loan to this company is in none.

@@ -51,8 +51,7 @@ pub fn setting(context: &PageContext) -> Html {
         return Html::default();
     }
 
-    let row =
-        Row::new(link_to(HERE, "install-title")).badge(icon_badge(Tone::Plain, Icon::Message));
+    let row = Row::new(link_to(HERE, "install-title")).icon(Icon::Message);
     card(rows([match context.phone().notifications() {
         Notifications::On => row.tag(Tone::Good, "install-on"),
         _ => row.tag(Tone::Plain, "install-off"),
@@ -79,7 +78,7 @@ fn render_installing(browser: &BrowserInfo) -> Html {
         return Html::default();
     }
 
-    let row = Row::new("install-icon").badge(icon_badge(Tone::Plain, Icon::Phone));
+    let row = Row::new("install-icon").icon(Icon::Phone);
     // The shell opens the browser's own question.
     let button = html! { button.second type="button" data-install { (say("install-do")) } };
     card(rows([if browser.can_install {

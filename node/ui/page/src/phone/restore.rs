@@ -14,7 +14,7 @@ use maud::{Html, html};
 use crate::{
     framework::{
         Choice, FormData, Holding, OpenGrants, PageContext, PageResult, Routes, bdi,
-        document::bare_screen, get, history::render_marks, parts::*, redirect, revoke_path,
+        document::bare_screen, get, history::render_marks, parts::*, redirect,
     },
     recovery::{self, RESTORE, SheetForm, why_failed},
     relay_backup, resume,
@@ -151,7 +151,6 @@ async fn start_again_sheet(context: PageContext, query: FormData) -> PageResult 
     } else {
         "restore-again-for-good"
     };
-    let no = secondary_button_to("/settings", "page-not-now");
 
     context.sheet(title).show(html! {
         (headline(title))
@@ -162,7 +161,7 @@ async fn start_again_sheet(context: PageContext, query: FormData) -> PageResult 
         }
         (context.form(START_AGAIN, html! {
             (hidden_field("restore", query.value("restore")))
-            (decision(line, no, main_button("restore-again-do")))
+            (confirm_or_leave(line, "restore-again-do", "/settings"))
         }))
     })
 }
@@ -171,11 +170,7 @@ fn holding_row(holding: &Holding) -> Row {
     let peer = &holding.peer;
     Row::new(bdi(peer))
         .below(render_marks(&holding.selectors))
-        .action(row_link(
-            revoke_path(peer, &[]),
-            "page-take-back",
-            bdi(peer),
-        ))
+        .action(holding.take_back_link())
 }
 
 async fn start_again(context: PageContext, sent: FormData) -> PageResult {

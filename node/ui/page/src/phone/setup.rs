@@ -3,7 +3,7 @@
 //! A link leads straight to its sheet, also on a first visit, since its reader may be standing at a
 //! counter. Anybody can make a link, so opening one stores nothing and connects her with nobody.
 
-use allod_api::{ShowStatus, invitation_relays};
+use allod_api::invitation_relays;
 use allod_messages::Lang;
 use allod_protocol::peer::{pairing::invitation::parse_scanned, platform::Platform};
 use allod_runtime::failure::NodeRefusal;
@@ -73,7 +73,7 @@ async fn scanned(context: PageContext, given: FormData) -> PageResult {
         }
     }
 
-    if context.call(ShowStatus::new().brief(true)).await?.moving {
+    if context.load_brief_status().await?.moving {
         return checkout::redirect_or_offer(&context, is_from_checkout, RELOCATION_PATH);
     }
     match check_code(code) {

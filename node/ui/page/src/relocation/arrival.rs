@@ -71,7 +71,7 @@ impl ArrivalForm {
         let content = html! {
             (heading("relocation-in", "relocation-in-how"))
             (context.said_first())
-            (render_form(context, html! {
+            (context.upload_form(HERE, html! {
                 (fields)
                 (more)
                 (decision(line, no, main_button("relocation-in-do")))
@@ -88,15 +88,6 @@ impl ArrivalForm {
                 spellcheck="false" value=(self.fields.value("text"));
         };
         labelled_control("text", &say("relocation-code"), text)
-    }
-}
-
-/// Renders a form that is sent to this screen.
-pub fn render_form(context: &PageContext, content: Html) -> Html {
-    html! {
-        form.stack method="post" enctype="multipart/form-data" action=(context.form_action(HERE)) data-still {
-            (content)
-        }
     }
 }
 

@@ -1,13 +1,16 @@
 //! Screens on which the person chooses the company and the right for a new request.
 
-use allod_api::{ADDRESS_PATH, PeerJson, RightWord, Url};
-use allod_messages::rights::correct_path;
+use allod_api::{ADDRESS_PATH, PeerJson, RequestRight, RightWord, ShowPeer, Url};
+use allod_messages::rights::{correct_path, path};
 use axum::response::Response;
 use maud::{Html, html};
 
 use crate::{
     domain::identity,
-    framework::{Choice, Field, FormData, PageContext, PageResult, TextArea, parts::*},
+    framework::{
+        Choice, Field, FormData, PageContext, PageResult, TextArea, parse_choice, parts::*,
+        redirect, warning_span,
+    },
 };
 
 /// The rights that are offered first, each with the id of its hint.
@@ -34,7 +37,7 @@ pub fn request_path(who: &str, right: &str) -> Url {
 }
 
 pub async fn choose_company(context: &PageContext) -> PageResult {
-    let companies = context.page.features().addressees(context).await?;
+    let companies = context.addressees().await?;
     let known = context
         .current_page(&companies)
         .iter()
@@ -79,7 +82,6 @@ pub fn choose_right(
         Some(_) => (say_about("letter-direct", who), "label-send"),
         None => (Html::default(), "letter-show"),
     };
-    let no = secondary_button_to(way_back, "page-not-now");
 
     context.sheet("page-request-new").response(html! {
         (header)
@@ -91,7 +93,7 @@ pub fn choose_right(
             (own_words.rows(2).max_length(1000))
             (letter_fields)
             @if is_move { (peer.map(render_correction_link).unwrap_or_default()) }
-            (decision(line, no, main_button(send)))
+            (confirm_or_leave(line, send, way_back))
         }
     })
 }
@@ -139,4 +141,41 @@ fn render_correction_link(peer: &PeerJson) -> Html {
 /// Renders a hidden field for each of these values of a form.
 pub fn hidden(chosen: &FormData, names: &[&str]) -> Html {
     html! { @for name in names { (hidden_field(name, chosen.value(name))) } }
+}
+
+/// Asks to which company a rights request goes, and then which right it uses.
+pub async fn new_request(mut context: PageContext, form: FormData) -> PageResult {
+    let Some(addressee) = form.non_empty("who") else {
+        return choose_company(&context).await;
+    };
+
+    let peer = match context.try_call(ShowPeer::new(addressee)).await {
+        Ok(peer) => peer,
+        Err(error) => {
+            context.flash = Some(warning_span(context.refusal_text(&error)?));
+            return choose_company(&context).await;
+        }
+    };
+    Ok(choose_right(
+        &context,
+        &form,
+        [&peer.id, &peer.peer],
+        Some(&peer),
+        &Html::default(),
+    ))
+}
+
+/// Sends a rights request and redirects to it. If the node refuses, shows the form with the reason.
+pub async fn send_request(mut context: PageContext, form: FormData) -> PageResult {
+    let right: RightWord =
+        parse_choice(form.value("right")).map_err(|error| context.error_screen(&error))?;
+    let request = RequestRight::new(form.value("who"), right).text(form.value("text"));
+
+    match context.try_call(request).await {
+        Ok(answer) => Ok(redirect(path(&answer.request.request))),
+        Err(error) => {
+            context.flash = Some(warning_span(context.refusal_text(&error)?));
+            new_request(context, form).await
+        }
+    }
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use allod_api::{
     ErrorId, FieldJson, LendRightValues, ListPeers, OptionalWord, PreviewRectification,
     ReadRightValues, RequestJson, RequestRight, RightTallyJson, RightWord, ShowRight,
-    SystemPartJson, Text, Url, WriteLetter, is_annex, retain_lendable,
+    SystemPartJson, Text, Url, WriteLetter, is_annex, is_check, retain_lendable,
 };
 use allod_client::ClientError;
 use allod_messages::{
@@ -69,7 +69,7 @@ pub fn tally_card(title: &'static str, tallies: &[RightTallyJson]) -> Card {
 fn tally_line(tally: &RightTallyJson) -> TableLine {
     let kind = &tally.kind;
     let name = html! {
-        (bdi(&kind_label(&locale(), kind)))
+        (record_kind_name(kind))
         @if tally.lent { " " (tag(Tone::Plain, "label-lent")) }
     };
     let line = TableLine::new(name).number(tally.records);
@@ -92,8 +92,7 @@ pub fn systems_card(systems: &[SystemPartJson], waiting_for: &[String]) -> Card 
     let mut sentences = Vec::new();
     for part in systems {
         let system = &part.system;
-        let counted =
-            |kind, count: u32| facts!(system, kind = bdi(&kind_label(&locale(), kind)), count);
+        let counted = |kind, count: u32| facts!(system, kind = record_kind_name(kind), count);
 
         if part.is_empty() {
             sentences.push(msg!("rights-system-nothing", system));
@@ -406,9 +405,8 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
     let message_input = html! { input #text type="text" name="text" maxlength="500"; };
     let line = html! {
         (msg!("page-correct-keeps", peer = who))
-        @if allod_api::is_check(record) { " " (say("checked-needs-new")) }
+        @if is_check(record) { " " (say("checked-needs-new")) }
     };
-    let no = secondary_button_to("/requests", "page-not-now");
 
     context.sheet("request-topic-rectify").show(html! {
         (heading(say_about("page-correct-title", who), identity(&peer)))
@@ -425,7 +423,7 @@ async fn choose_corrections(context: PageContext, sent: FormData) -> PageResult 
             }
             (footnote(link_to(record_path(record), "page-correct-first")))
             (labelled_control("text", &say("page-request-text"), message_input))
-            (decision(line, no, main_button("label-send")))
+            (confirm_or_leave(line, "label-send", "/requests"))
         }))
     })
 }

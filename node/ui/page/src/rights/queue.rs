@@ -9,7 +9,7 @@ use allod_api::{
 };
 use allod_client::ClientError;
 use allod_messages::{
-    fields::{self, kind_label},
+    fields,
     rights::{path, state_text},
 };
 use allod_text::time_text;
@@ -315,7 +315,7 @@ fn corrections_table(corrections: &[RightCorrectionJson]) -> Table {
     };
     let lines = corrections.iter().map(|correction| {
         let old = correction.old.as_ref();
-        TableLine::new(bdi(&fields::selector_label(&locale(), &correction.path)))
+        TableLine::new(selector_name(&correction.path))
             .cell(old.map_or_else(|| say("rights-not-found"), render_value))
             .cell(render_value(&correction.new))
     });
@@ -362,12 +362,11 @@ fn render_form(
         .part(render_exceptions(request.right, preview, sent))
         .part(render_further_fields(preview, sent));
 
-    let no = secondary_button_to(QUEUE, "page-not-now");
     let content = html! {
         (no_default_button())
         @if let Some(guesses) = &preview.unlinked { (unlinked_records::card_of_guesses(request.right, guesses, sent)) }
         (answer)
-        (decision("page-queue-final", no, main_button("page-queue-send")))
+        (confirm_or_leave("page-queue-final", "page-queue-send", QUEUE))
     };
     context.form(path(&request.request) + "/reply", content)
 }
@@ -391,7 +390,7 @@ fn render_exceptions(right: RightWord, preview: &RightPreviewJson, sent: &FormDa
                         @for kind in kinds {
                             (Choice::checkbox("keep", &format!("keep-{kind}"), kind)
                                 .checked(kept.contains(&kind))
-                                .label(bdi(&kind_label(&locale(), kind))))
+                                .label(record_kind_name(kind)))
                         }
                     }
                     @if right == RightWord::Erase { (Field::date("until", "page-queue-until", sent.value("until"))) }
@@ -406,20 +405,20 @@ fn render_further_fields(preview: &RightPreviewJson, sent: &FormData) -> Html {
     let is_filled = ["text", "told", "by_hand"]
         .iter()
         .any(|name| sent.has(name));
-    html! {
-        details.fold open[is_filled || !preview.recipients.is_empty()] {
-            summary { (say("page-queue-further")) }
-            div.part {
-                (Field::text("text", "page-request-text", sent.value("text")))
-                (Field::text("told", "page-queue-told", sent.value("told")))
-                @if preview.touches.is_some() {
-                    (Choice::checkbox("by_hand", "by_hand-yes", "yes")
-                        .checked(sent.has("by_hand"))
-                        .label("page-queue-by-hand"))
-                }
-            }
+    let content = html! {
+        (Field::text("text", "page-request-text", sent.value("text")))
+        (Field::text("told", "page-queue-told", sent.value("told")))
+        @if preview.touches.is_some() {
+            (Choice::checkbox("by_hand", "by_hand-yes", "yes")
+                .checked(sent.has("by_hand"))
+                .label("page-queue-by-hand"))
         }
-    }
+    };
+    fold_open_if(
+        "page-queue-further",
+        is_filled || !preview.recipients.is_empty(),
+        content,
+    )
 }
 
 async fn reply(mut context: PageContext, id: String, sent: FormData) -> PageResult {

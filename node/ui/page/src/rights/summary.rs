@@ -66,7 +66,7 @@ pub fn deadline(request: &RequestJson) -> Option<Date> {
 
 /// The deadline is the end of a day in UTC, whose noon has the same date in local time.
 fn last_day_over_allod(request: &RequestJson) -> Option<Date> {
-    let noon = request.due.known()?.before(Duration::from_secs(12 * 3_600));
+    let noon = request.due.known()?.before(Duration::from_hours(12));
     locale().local_date(noon)
 }
 

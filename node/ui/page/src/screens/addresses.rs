@@ -1,7 +1,7 @@
 //! Screens that change an address in one step, lend another one in place of a loan's, and lend the
 //! lines that a loan lacks.
 
-use allod_api::{CompleteAddress, GrantJson, ReplaceAddress, SetAddress, ShowGrant, Text, Url};
+use allod_api::{CompleteAddress, GrantJson, ReplaceAddress, SetAddress, Text, Url};
 use allod_messages::fields::{self, ME, address_in, field_label, split_path};
 use allod_protocol::model::postal::{ADDRESS_KIND, has_addresses};
 use allod_text::address::{Address, Line};
@@ -113,7 +113,7 @@ pub async fn show_form(
             @if is_new { (Field::text("label", "address-label", sent.value("label"))) }
             @if let Some(name) = recipient { (Field::text(RECIPIENT, "order-recipient", name)) }
             (form)
-            (decision(line, secondary_button_to(leave, "page-not-now"), main_button("page-save")))
+            (confirm_or_leave(line, "page-save", leave))
         }))
         @if !is_new && !sent.has("moving") { (load_history(context, record).await?) }
     })
@@ -211,8 +211,7 @@ struct Replacement {
 impl Replacement {
     /// Loads the loan that the query names. If it has ended, it leads to its company.
     async fn load(context: &PageContext) -> Result<Self, PageError> {
-        let request = ShowGrant::new(context.query.value("loan")).brief(true);
-        let loan = context.call(request).await?.grant;
+        let loan = context.load_grant(context.query.value("loan")).await?;
         if !loan.can_replace_address {
             return Err(redirect(company_path(&loan.peer)).into());
         }
@@ -224,14 +223,13 @@ impl Replacement {
     fn show(&self, context: &PageContext, sent: Option<&FormData>) -> PageResult {
         let loan = &self.loan;
         let title = msg!("address-for", peer = &loan.peer);
-        let leave = secondary_button_to(company_path(&loan.peer), "page-not-now");
         context.sheet(&title).show(html! {
             (headline(title))
             (context.form(choice_path(loan), html! {
                 (no_default_button())
                 div.card.asked { (self.choice.render_lines(&loan.selectors, sent)) }
                 (card(facts(render_conditions(loan))))
-                (decision("address-only-there", leave, main_button("page-ask-lend")))
+                (confirm_or_leave("address-only-there", "page-ask-lend", company_path(&loan.peer)))
             }))
         })
     }
@@ -269,8 +267,7 @@ struct Completion {
 impl Completion {
     /// Loads the loan that the query names. If it lacks nothing any more, it leads to its company.
     async fn load(context: &PageContext) -> Result<Self, PageError> {
-        let request = ShowGrant::new(context.query.value("loan")).brief(true);
-        let loan = context.call(request).await?.grant;
+        let loan = context.load_grant(context.query.value("loan")).await?;
         if !loan.can_complete_address {
             return Err(redirect(company_path(&loan.peer)).into());
         }

@@ -16,8 +16,8 @@ use crate::{
     devices, domain,
     framework::{
         FormData, Holding, OpenGrants, PageContext, PageError, PageResult, ReplaceableScreen,
-        Routes, Tab, bdi, company_page_link, history::render_marks, overview::Overview, parts::*,
-        timestamp_of,
+        Routes, Tab, bdi, company_page_link, history::render_marks, module::OtherCompanies,
+        overview::Overview, parts::*, timestamp_of,
     },
     peers::{self, undelivered_revocations},
 };
@@ -50,11 +50,10 @@ async fn companies_screen(context: PageContext, query: FormData) -> PageResult {
 
     let search = query.value("q");
     let overview = context.load_overview().await?;
-    let others = context
-        .page
-        .features()
-        .other_companies(&context, search)
-        .await?;
+    let mut others = OtherCompanies::default();
+    for module in context.page.modules() {
+        module.add_companies(&context, search, &mut others).await?;
+    }
     let holdings: BTreeMap<String, Holding> = OpenGrants::load_all(&context)
         .await?
         .by_company()

@@ -7,12 +7,11 @@ use allod_api::{
 };
 use allod_messages::{
     fields::{self, ME, field_label, groups_of_fields, kind_label, split_path},
-    insights::figures::day_title,
+    figures::day_title,
     record_text::text_in,
 };
-use allod_protocol::model::time::Timestamp;
 use allod_protocol::{
-    model::{postal::has_addresses, value::Type},
+    model::{postal::has_addresses, time::Timestamp, value::Type},
     record::labels::THEIR_LABELS,
 };
 use allod_text::address::{Address, Line};
@@ -88,7 +87,7 @@ async fn show_kinds(context: PageContext) -> PageResult {
     let kinds = call_with_index(&context, ListKinds::new()).await?.items;
     let details = load_own_details(&context).await?;
     let grants = OpenGrants::load_all(&context).await?;
-    let register = context.page.features().other_holders(&context).await?;
+    let register = context.other_holders().await?;
     let others = kinds
         .iter()
         .filter(|kind| is_listed(&context, &kind.kind))
@@ -137,7 +136,7 @@ fn render_own_details(details: &[FieldJson], grants: &OpenGrants, register: &[Co
         }
     };
     Row::new(link_to(record_path(ME), "page-about-me"))
-        .badge(icon_badge(Tone::Plain, Icon::Person))
+        .icon(Icon::Person)
         .line(values)
         .end(render_holder_count(
             grants.holdings_matching(fields::is_own_detail).len() + unconnected_count,
@@ -163,7 +162,7 @@ fn render_kind(kind: &KindJson, has_own_details: bool, grants: &OpenGrants) -> O
     let holdings =
         grants.holdings_matching(|path| split_path(path).0 == name && !fields::is_own_detail(path));
     let row = Row::new(name_link(kind_path(name), &kind_label(&locale(), name)))
-        .badge(icon_badge(Tone::Plain, icon))
+        .icon(icon)
         .line(msg!(count_id, count))
         .end(render_holder_count(holdings.len()));
     Some(row)
@@ -360,7 +359,7 @@ async fn render_values(
     grants: &OpenGrants,
 ) -> Result<Card, PageError> {
     let register = if record == ME {
-        context.page.features().other_holders(context).await?
+        context.other_holders().await?
     } else {
         Vec::new()
     };
@@ -456,7 +455,6 @@ fn render_address(
     }
 
     let street = format!("{record}/street");
-    let recipients = grants.recipients(|selector| selector_covers(selector, &street));
     let holders = html! {
         (render_holders_link(&street, current.len(), peers.len(), unconnected))
         @for peer in peers.iter().take(HOLDERS_SHOWN) {
@@ -464,9 +462,7 @@ fn render_address(
             " · " (link_to(path, say_about("page-take-back-from", peer)))
         }
     };
-    row.line(holders).line(html! {
-        @if !recipients.is_empty() { (msg!("recipients-may-have", names = join_all_names(recipients))) }
-    })
+    row.line(holders).line(render_recipients(grants, &street))
 }
 
 /// Counts the companies of the register that have this value, or an earlier one.
@@ -523,16 +519,21 @@ fn render_value(
         return row;
     }
 
-    let recipients = grants.recipients(|selector| selector_covers(selector, path));
     let holders = html! {
         (render_holders_link(path, current, peers.len(), unconnected))
         @for (peer, _) in peers.iter().take(HOLDERS_SHOWN) {
             " · " (link_to(revoke_path(peer, std::slice::from_ref(path)), say_about("page-take-back-from", peer)))
         }
     };
-    row.line(holders).line(html! {
+    row.line(holders).line(render_recipients(grants, path))
+}
+
+/// Names the companies to which the value at `path` may have been passed on.
+fn render_recipients(grants: &OpenGrants, path: &str) -> Html {
+    let recipients = grants.recipients(|selector| selector_covers(selector, path));
+    html! {
         @if !recipients.is_empty() { (msg!("recipients-may-have", names = join_all_names(recipients))) }
-    })
+    }
 }
 
 /// Renders how many companies have a value, or else an earlier one, as links to them. Of
@@ -602,7 +603,7 @@ fn with_forms_to_add(
         (Field::text("is", "column-value", ""))
         (secondary_submit("page-save"))
     });
-    card.part(html! { details.fold open[fields.is_empty()] { summary { (say("page-add-line")) } (form) } })
+    card.part(form_fold("page-add-line", fields.is_empty(), form))
 }
 
 /// What a person would call the record with these fields.

@@ -1,26 +1,34 @@
 //! Screens that add, change and remove the user's own values.
 
 use allod_api::{FieldJson, ReadFields, RemovePath, SetAddress, Text};
-use allod_messages::fields::{self, ME, field_label, split_path};
-use allod_messages::letter_format::long_date;
+use allod_messages::{
+    fields::{self, ME, field_label, split_path},
+    letter_format::long_date,
+};
 use allod_protocol::{
     model::{postal::ADDRESS_KIND, value::Type},
     record::SOURCE_TYPED,
 };
+use allod_text::names::{derive_field_name, derive_record_id};
 use maud::{Html, ToHtml, html};
 
 use super::{
     addresses,
     data::{is_address, kind_path, stored_text, title_of},
 };
-use crate::framework::{
-    Field, FormData, OpenGrants, PageContext, PageError, PageResult, Routes, Section, TextArea,
-    address::AddressForm,
-    bdi,
-    field_writing::{ambiguous_date_notes, render_saved, write_fields, write_labelled_fields},
-    load_versions,
-    parts::*,
-    record_path, redirect, removal_path, say_about_peers, selector_covers, timestamp_of,
+use crate::{
+    devices,
+    framework::{
+        Field, FormData, OpenGrants, PageContext, PageError, PageResult, Routes, Section, TextArea,
+        address::AddressForm,
+        bdi,
+        field_writing::{ambiguous_date_notes, render_saved, write_fields, write_labelled_fields},
+        load_versions,
+        parts::*,
+        random_token, record_path, redirect, removal_path, say_about_peers, selector_covers,
+        timestamp_of,
+    },
+    other_devices, relay_backup,
 };
 
 /// A longer value is edited in a field of several lines.
@@ -247,7 +255,6 @@ async fn add_value(context: &PageContext, sent: &FormData) -> PageResult {
 
     let label = field_label(&locale(), kind, &name);
     let line = render_who_gets_change(context, &following, &path);
-    let leave = secondary_button_to(record_path(&path), "page-not-now");
     context.sheet(&label).show(html! {
         (headline(label.to_html()))
         @if let Some(field) = replaced {
@@ -258,7 +265,7 @@ async fn add_value(context: &PageContext, sent: &FormData) -> PageResult {
             (hidden_field("path", &path))
             (hidden_field("what", sent.value("what")))
             (Field::text("value", "column-value", value))
-            (decision(line, leave, main_button("page-save")))
+            (confirm_or_leave(line, "page-save", record_path(&path)))
         }))
     })
 }
@@ -320,7 +327,7 @@ async fn set_corrected_values(context: PageContext, sent: FormData) -> PageResul
 /// Returns the schema's field with this label, or else a field name made from the words.
 fn field_named(kind: &str, words: &str) -> String {
     let wanted = words.to_lowercase();
-    let plain = allod_text::names::derive_field_name(words);
+    let plain = derive_field_name(words);
     let known = fields::find_schema(kind).and_then(|schema| {
         let is_it = |name: &str| field_label(&locale(), kind, name).to_lowercase() == wanted;
         let labelled = schema
@@ -379,7 +386,7 @@ fn ask_kind(context: &PageContext) -> PageResult {
                 format!("/add?kind={}", addable.kind),
                 addable.title,
             ))
-            .badge(icon_badge(Tone::Plain, addable.icon))
+            .icon(addable.icon)
         });
     context.sheet("page-add").show(html! {
         (back_link("/data", "page-place-data"))
@@ -407,7 +414,7 @@ async fn add_record(context: PageContext, sent: FormData) -> PageResult {
 
 /// An unused record id, made from this text.
 async fn free_id(context: &PageContext, kind: &str, like: &str) -> Result<String, PageError> {
-    let base = allod_text::names::derive_record_id(like);
+    let base = derive_record_id(like);
     for number in 1..1_000 {
         let id = if number == 1 {
             base.clone()
@@ -424,7 +431,7 @@ async fn free_id(context: &PageContext, kind: &str, like: &str) -> Result<String
             return Ok(id);
         }
     }
-    Ok(format!("{base}-{}", &crate::framework::random_token()[..8]))
+    Ok(format!("{base}-{}", &random_token()[..8]))
 }
 
 async fn ask_to_remove(context: PageContext, sent: FormData) -> PageResult {
@@ -474,16 +481,16 @@ async fn ask_to_remove(context: PageContext, sent: FormData) -> PageResult {
         @if !holders.is_empty() { (paragraph(say_about_peers("page-remove-told", &holders))) }
         @for (peer, order) in orders { (paragraph(msg!("address-removal-order", peer, order))) }
         @if context.is_company() { (paragraph("page-remove-customers")) }
-        (crate::devices::keeping(&context, path).await?)
+        (devices::keeping(&context, path).await?)
         (context.section(Section::Removal).await?)
-        (crate::relay_backup::holding(&context).await)
+        (relay_backup::holding(&context).await)
     };
     let leave = secondary_button_to(record_path(path), "page-remove-not");
 
     context.sheet(&what).show(html! {
         (headline(msg!("page-remove-title", thing = &what)))
         (Card::untitled().padded(effects))
-        (crate::other_devices::also_lent(&context, &[path]).await?)
+        (other_devices::also_lent(&context, &[path]).await?)
         (context.form("/remove", html! {
             (hidden_field("path", path))
             (decision("page-remove-gone", leave, main_button("page-remove")))

@@ -56,7 +56,6 @@ async fn choose_purpose(context: PageContext, id: String, query: FormData) -> Pa
     }
 
     let title = msg!("page-lend-for", peer = &peer.peer);
-    let no = secondary_button_to(company_path(&peer.peer), "page-not-now");
     context.sheet(&title).show(html! {
         (heading(title, render_asker(&peer)))
         form.stack action=(path(&peer.id)) {
@@ -66,7 +65,7 @@ async fn choose_purpose(context: PageContext, id: String, query: FormData) -> Pa
                     (Choice::radio("purpose", purpose, purpose).required(true).label(say(purpose_id(purpose))))
                 }
             }
-            (decision("page-lend-for-only", no, main_button("page-go-on")))
+            (confirm_or_leave("page-lend-for-only", "page-go-on", company_path(&peer.peer)))
         }
     })
 }

@@ -3,11 +3,12 @@
 use std::time::Duration;
 
 use allod_api::{
-    CheckJson, DownloadBackup, ExportPageJson, ExportRecords, ListDevices, NodeReach,
-    RelayBackupJson, RunDoctor, ShowRelayBackup, ShowStatus, StatusJson, Url,
+    AuditAttempt, BACKUP_RECENT_DAYS, CheckJson, DownloadBackup, ExportPageJson, ExportRecords,
+    ListDevices, NodeReach, RelayBackupJson, RunDoctor, ShowRelayBackup, ShowStatus, StatusJson,
+    Url,
 };
 use allod_client::ClientError;
-use allod_formats::export::{ExportFormat, ExportWriter};
+use allod_export::records::{ExportFormat, ExportWriter};
 use allod_messages::{Facts, Lang};
 use allod_protocol::model::time::Timestamp;
 use allod_text::time_text;
@@ -20,12 +21,13 @@ use maud::{Html, ToHtml, html};
 use serde_json::json;
 
 use crate::{
+    devices,
     framework::{
         Field, FormData, PageContext, PageError, PageResult, ReplaceableScreen, Routes, Section,
         Tab, Topic, parse_choice, parts::*, redirect, timestamp_of,
     },
     recovery::{SHEET, words_field},
-    relay_backup,
+    relay_backup, relays, relocation,
 };
 
 /// The exports that every device offers: each one's query, and the id of its name.
@@ -53,7 +55,7 @@ async fn show_settings(context: PageContext) -> PageResult {
     let status = context
         .call(ShowStatus::new().brief(context.is_company()))
         .await?;
-    let (last_local_backup, daily_backups) = context.page.features().backups(&context).await?;
+    let (last_local_backup, daily_backups) = context.page.device().backups(&context).await?;
     let at_relay = context.call(ShowRelayBackup::new()).await?;
     let last_backup = last_local_backup.max(timestamp_of(&at_relay.last));
 
@@ -64,9 +66,9 @@ async fn show_settings(context: PageContext) -> PageResult {
     let right = html! {
         (render_this_device(&context, &status).await?)
         (context.section(Section::Settings).await?)
-        @if !context.is_company() { (crate::devices::setting()) }
-        (crate::relocation::setting(&context))
-        (crate::relays::setting(if context.is_phone() { "phone" } else { status.reach.as_str() }))
+        @if !context.is_company() { (devices::setting()) }
+        (relocation::setting(&context))
+        (relays::setting(if context.is_phone() { "phone" } else { status.reach.as_str() }))
     };
 
     context
@@ -100,7 +102,7 @@ async fn render_backups(
     at_relay: &RelayBackupJson,
     daily_backups: Html,
 ) -> Result<Card, PageError> {
-    let recent = Duration::from_secs(86_400) * allod_api::BACKUP_RECENT_DAYS;
+    let recent = Duration::from_hours(24) * BACKUP_RECENT_DAYS;
     let is_overdue =
         !at_relay.is_healthy() && last_backup.is_none_or(|at| time_text::now().since(at) >= recent);
     // A phone's backup is of no use without its words, so that button first leads to them.
@@ -281,10 +283,8 @@ fn render_language(context: &PageContext) -> Row {
 }
 
 async fn set_language(context: PageContext, sent: FormData) -> PageResult {
-    if context.is_company() {
-        context
-            .call(allod_api::AuditAttempt::new("set_language"))
-            .await?;
+    if context.lists_customers() {
+        context.call(AuditAttempt::new("set_language")).await?;
     }
     context.page.host().set_lang(sent.lang());
     Ok(redirect("/settings"))

@@ -9,18 +9,21 @@ use allod_messages::fields::ME;
 use futures::future::join_all;
 use maud::{Html, ToHtml, html};
 
+use super::addresses;
 use crate::{
     asks::{all_asks, ask_items},
+    devices,
     domain::load_unverified,
     framework::{
         Holding, NewsContext, NewsItem, OpenGrants, PageContext, PageError, PageResult,
         RELOCATION_PATH, ReplaceableScreen, Routes, Section, Tab,
         address::{AddressForm, blank_address},
         agenda::Agenda,
-        bdi, company_page_link, history, lapse, load_own_details,
+        company_page_link, history, lapse, load_own_details,
         parts::*,
-        redirect, revoke_path,
+        redirect,
     },
+    peers, relays, resume,
 };
 
 /// How long Today waits for a source of news. After unlocking, the search index may take a minute
@@ -37,7 +40,7 @@ pub fn routes() -> Routes {
 }
 
 async fn today_screen(context: PageContext) -> PageResult {
-    let status = context.call(ShowStatus::new().brief(true)).await?;
+    let status = context.load_brief_status().await?;
     if status.moving && context.employee.is_none() {
         return Ok(context.redirect_keeping_message(RELOCATION_PATH));
     }
@@ -54,11 +57,11 @@ async fn today_screen(context: PageContext) -> PageResult {
 
     let ((mut items, is_complete), found) =
         futures::join!(load_news(&context), load_found_companies(&context));
-    items.extend(crate::peers::load_doubt_items(&context).await?);
-    items.extend(crate::resume::load_items(&context).await?);
+    items.extend(peers::load_doubt_items(&context).await?);
+    items.extend(resume::load_items(&context).await?);
     items.extend(ask_items(&asks));
-    items.extend(super::addresses::items_to_complete(&lent));
-    items.extend(crate::relays::offers(&context).await?);
+    items.extend(addresses::items_to_complete(&lent));
+    items.extend(relays::offers(&context).await?);
     mark_unverified_senders(&context, &mut items).await?;
     let agenda = Agenda::build(&NewsContext::for_screen(&context), items).await;
 
@@ -105,7 +108,7 @@ async fn today_screen(context: PageContext) -> PageResult {
     };
 
     context.screen(Tab::Today, "page-place-today").show(html! {
-        (render_header(&context))
+        (render_header(&context).await?)
         (agenda.render_figures())
         (sides(html! { (main) (first_steps) }, aside))
     })
@@ -115,7 +118,7 @@ async fn today_screen(context: PageContext) -> PageResult {
 async fn load_news(context: &PageContext) -> (Vec<NewsItem>, bool) {
     let reader = NewsContext::for_screen(context);
     let mut sources = Vec::new();
-    for source in context.page.features().news_sources(&reader) {
+    for source in context.page.news_sources(&reader) {
         sources.push(context.with_timeout(NEWS_TIMEOUT, source));
     }
 
@@ -127,7 +130,7 @@ async fn load_news(context: &PageContext) -> (Vec<NewsItem>, bool) {
 
 /// Loads the companies that know the person without a loan. Returns `None` if that takes too long.
 async fn load_found_companies(context: &PageContext) -> Option<Vec<CompanyJson>> {
-    let register = context.page.features().other_holders(context);
+    let register = context.other_holders();
     let mut companies = context.with_timeout(NEWS_TIMEOUT, register).await?.ok()?;
     companies.retain(|company| !company.shop);
     Some(companies)
@@ -147,13 +150,9 @@ async fn mark_unverified_senders(
     Ok(())
 }
 
-fn render_header(context: &PageContext) -> Html {
-    let action = if context.is_phone() {
-        button_to("/connect", html! { (Icon::Scan) (say("page-today-scan")) })
-    } else {
-        secondary_button_to("/import", "label-import-a-file")
-    };
-    PageHeader::new("page-place-today").action(action).to_html()
+async fn render_header(context: &PageContext) -> Result<Html, PageError> {
+    let action = context.section(Section::TodayAction).await?;
+    Ok(PageHeader::new("page-place-today").action(action).to_html())
 }
 
 /// Whether a phone has fetched the messages that came while it was closed. A computer fetches them
@@ -221,7 +220,7 @@ async fn render_holders(
     }
     if context.load_overview().await?.may_lack_grants() {
         card = card.padded(footnote("page-companies-unlisted"));
-    } else if holdings.is_empty() && crate::devices::is_lending_elsewhere(context).await? {
+    } else if holdings.is_empty() && devices::is_lending_elsewhere(context).await? {
         card = card.padded(footnote("devices-page-none-here"));
     } else if total == 0 {
         card = card.padded(footnote("page-companies-none"));
@@ -234,12 +233,12 @@ fn holder_row(context: &PageContext, holding: &Holding, is_unverified: bool) -> 
     let name = html! { (company_page_link(peer)) @if is_unverified { " " (unverified_tag()) } };
     let row = Row::new(name)
         .below(history::render_marks(&holding.selectors))
-        .below(html! { span.hint.sentence { (holding.render_end()) } })
+        .below(sentence_hint(holding.render_end()))
         .below(html! { @if !lapse::is_past(holding.lapses) { (lapse::line_for_lender(context, holding.lapses)) } });
 
     if context.is_phone() {
-        let take_back = row_link(revoke_path(peer, &[]), "page-take-back", bdi(peer));
-        row.badge(letter_badge(peer)).action(take_back)
+        row.badge(letter_badge(peer))
+            .action(holding.take_back_link())
     } else {
         row
     }

@@ -55,7 +55,7 @@ const SESSIONS_MAX: usize = 16;
 const COOKIE_NAME: &str = "allod";
 
 /// Says whether a request comes from our own origin. No script can set it.
-pub(super) const SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
+pub const SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");
 
 const CONTENT_POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; \
     img-src 'self'; connect-src 'self'; form-action 'self'; base-uri 'none'; \
@@ -99,13 +99,13 @@ struct Session {
 /// A time on both clocks. The monotonic one stops while a computer sleeps, and the wall clock can
 /// be set back.
 #[derive(Clone, Copy)]
-pub(super) struct Moment {
+pub struct Moment {
     monotonic: Instant,
     wall: SystemTime,
 }
 
 impl Moment {
-    pub(super) fn now() -> Self {
+    pub fn now() -> Self {
         Self {
             monotonic: Instant::now(),
             wall: SystemTime::now(),
@@ -113,7 +113,7 @@ impl Moment {
     }
 
     /// The time since this moment, by whichever clock has advanced more.
-    pub(super) fn elapsed(self) -> Duration {
+    pub fn elapsed(self) -> Duration {
         let monotonic = self.monotonic.elapsed();
         let wall = self.wall.elapsed().unwrap_or_default();
         monotonic.max(wall)
@@ -121,7 +121,7 @@ impl Moment {
 }
 
 /// Compares two secrets without revealing where they differ.
-pub(super) fn constant_time_eq(left: &str, right: &str) -> bool {
+pub fn constant_time_eq(left: &str, right: &str) -> bool {
     left.as_bytes().ct_eq(right.as_bytes()).into()
 }
 
@@ -293,7 +293,7 @@ impl Auth {
 }
 
 /// Returns the value of the first cookie with this name.
-pub(super) fn find_cookie<'h>(headers: &'h HeaderMap, cookie_name: &str) -> Option<&'h str> {
+pub fn find_cookie<'h>(headers: &'h HeaderMap, cookie_name: &str) -> Option<&'h str> {
     let lines = headers
         .get_all(COOKIE)
         .iter()
@@ -306,7 +306,7 @@ pub(super) fn find_cookie<'h>(headers: &'h HeaderMap, cookie_name: &str) -> Opti
 }
 
 /// Returns the token in the query of a form's address.
-pub(super) fn form_token(uri: &Uri) -> Option<&str> {
+pub fn form_token(uri: &Uri) -> Option<&str> {
     uri.query()?
         .split('&')
         .find_map(|pair| pair.strip_prefix("token="))
@@ -399,7 +399,7 @@ fn redirect_to_own_host(page: &Page, uri: &Uri) -> Response {
 }
 
 /// Forbids the browser to load foreign content, send a referrer, guess content types or cache.
-pub(super) fn with_security_headers(mut response: Response) -> Response {
+pub fn with_security_headers(mut response: Response) -> Response {
     let headers = response.headers_mut();
     for (name, value) in [
         (CONTENT_SECURITY_POLICY, CONTENT_POLICY),
@@ -484,7 +484,7 @@ pub async fn sign_in_with_ticket(
 }
 
 /// Renders the screen that says why a node on PostgreSQL does not serve now.
-pub(super) fn not_serving_screen(failure: &Failure, method: &Method) -> Response {
+pub fn not_serving_screen(failure: &Failure, method: &Method) -> Response {
     let (title, lead) = match failure.id {
         "node-standby" => ("page-standby", "page-standby-lead"),
         "node-database-awaited" => ("page-database-awaited", "page-database-awaited-lead"),

@@ -52,7 +52,7 @@ impl FirstVisit {
         (Self(Arc::new(Mutex::new(stage))), receiver)
     }
 
-    pub(crate) fn stage(&self) -> MutexGuard<'_, Stage> {
+    pub fn stage(&self) -> MutexGuard<'_, Stage> {
         locked(&self.0)
     }
 

@@ -21,19 +21,23 @@ use futures::future::join_all;
 use maud::Html;
 use tokio::{runtime::Handle, sync::Semaphore, time::sleep};
 
-use crate::framework::{
-    NEAR_DEADLINE, NewsContext, NewsItem, Page, Rank, agenda::Agenda, company_path, parts::*,
-    timestamp_of,
+use crate::{
+    asks,
+    framework::{
+        NEAR_DEADLINE, NewsContext, NewsItem, Page, Rank, agenda::Agenda, company_path, parts::*,
+        timestamp_of,
+    },
+    threads,
 };
 
 /// A company that asks again within this time gets no second notification.
-const QUIET_PERIOD: Duration = Duration::from_secs(10 * 60);
+const QUIET_PERIOD: Duration = Duration::from_mins(10);
 /// News that is not pressing is notified at most once a week.
-const WEEK: Duration = Duration::from_secs(7 * 86_400);
+const WEEK: Duration = Duration::from_hours(7 * 24);
 /// How often the news is checked for deadlines.
-const NEWS_INTERVAL: Duration = Duration::from_secs(3_600);
+const NEWS_INTERVAL: Duration = Duration::from_hours(1);
 /// How soon the news is checked again if the node was locked.
-const LOCKED_RETRY_DELAY: Duration = Duration::from_secs(60);
+const LOCKED_RETRY_DELAY: Duration = Duration::from_mins(1);
 /// At login the node may be up before the desktop, so a notification is tried this often.
 const SHOW_ATTEMPTS: usize = 12;
 /// The pause before another attempt to show a notification or to watch the node's events.
@@ -99,7 +103,7 @@ impl Page {
 
             let results = self
                 .locale()
-                .scope(async { join_all(self.features().news_sources(&reader)).await })
+                .scope(async { join_all(self.news_sources(&reader)).await })
                 .await;
             let is_complete = results.iter().all(Result::is_ok);
             let items = results
@@ -193,7 +197,7 @@ impl Page {
         if event.event == EventKind::Message && !quiet.covers(Topic::Message(sender)) {
             quiet.start(Topic::Message(sender));
             let title = msg!("threads-notice", peer = event.peer.as_text());
-            self.notify(title, "threads-notice-how", crate::threads::HERE.to_owned());
+            self.notify(title, "threads-notice-how", threads::HERE.to_owned());
         }
 
         if event.event == EventKind::Asked
@@ -216,7 +220,7 @@ impl Page {
 
         let count = self
             .locale()
-            .sync_scope(|| crate::asks::requested_groups(&ask, &[]).len());
+            .sync_scope(|| asks::requested_groups(&ask, &[]).len());
         let title = msg!("page-company-asks", peer = &ask.peer, count);
         self.notify(title, "page-notice-asks", format!("/asks/{id}"));
         true

@@ -49,11 +49,7 @@ pub(super) async fn choice_screen(context: PageContext) -> PageResult {
             }
         }
         (Card::untitled().part(extra_clauses_fold(current, base)).part(own_clauses_fold(current)))
-        (decision(
-            "terms-page-from-now",
-            secondary_button_to("/terms", "page-not-now"),
-            main_button("page-save"),
-        ))
+        (confirm_or_leave("terms-page-from-now", "page-save", "/terms"))
     };
     context.sheet("terms-page-what").show(html! {
         (headline("terms-page-what"))
@@ -87,19 +83,18 @@ fn extra_clauses_fold(current: &[ClauseJson], base: Option<&TermsJson>) -> Html 
         .filter_map(PredefinedClause::by_keyword)
         .collect_vec();
 
-    html! {
-        details.fold open[offered.iter().any(|extra| has_clause(current, extra.keyword))] {
-            summary { (say("terms-page-more")) }
-            div.part {
-                @for extra in offered {
-                    @let clause = ClauseJson::from(&extra.to_clause());
-                    (Choice::checkbox("clause", extra.keyword, extra.keyword)
-                        .checked(has_clause(current, extra.keyword))
-                        .label(html! { (everyday_sentence(&clause)) " " (enforcement_tag(&clause)) }))
-                }
-            }
+    let content = html! {
+        @for extra in &offered {
+            @let clause = ClauseJson::from(&extra.to_clause());
+            (Choice::checkbox("clause", extra.keyword, extra.keyword)
+                .checked(has_clause(current, extra.keyword))
+                .label(html! { (everyday_sentence(&clause)) " " (enforcement_tag(&clause)) }))
         }
-    }
+    };
+    let has_extra = offered
+        .iter()
+        .any(|extra| has_clause(current, extra.keyword));
+    fold_open_if("terms-page-more", has_extra, content)
 }
 
 /// Renders a field for each clause in the person's own words, and an empty one.
@@ -110,20 +105,16 @@ fn own_clauses_fold(current: &[ClauseJson]) -> Html {
         .map(|clause| clause.sentences.values().join(" | "))
         .collect_vec();
 
-    html! {
-        details.fold open[!own.is_empty()] {
-            summary { (say("terms-page-own")) }
-            div.part {
-                @for (index, text) in own.iter().map(String::as_str).chain([""]).enumerate() {
-                    @let id = format!("own{index}");
-                    (labelled_control(&id, &say("terms-page-own-label"), html! {
-                        input id=(id) name="clause" value=(text) maxlength="500" pattern=r".*\S +\S.*";
-                    }))
-                }
-                (footnote("terms-own-words"))
-            }
+    let content = html! {
+        @for (index, text) in own.iter().map(String::as_str).chain([""]).enumerate() {
+            @let id = format!("own{index}");
+            (labelled_control(&id, &say("terms-page-own-label"), html! {
+                input id=(id) name="clause" value=(text) maxlength="500" pattern=r".*\S +\S.*";
+            }))
         }
-    }
+        (footnote("terms-own-words"))
+    };
+    fold_open_if("terms-page-own", !own.is_empty(), content)
 }
 
 pub(super) async fn save(context: PageContext, sent: FormData) -> PageResult {

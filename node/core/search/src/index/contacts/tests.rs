@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use allod_protocol::{model::id::RelationshipId, operations::scan::ScannedRecord};
 
 use super::{reading::keep_preferred, *};
-use crate::index::{blocks::key_of, terms, tests::record};
+use crate::index::{blocks::key_of, fixtures::record, terms};
 
 const ZOE: RelationshipId = RelationshipId::from_bytes([7; 16]);
 

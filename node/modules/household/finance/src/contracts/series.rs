@@ -5,12 +5,14 @@
 //! another currency a little.
 
 use allod_api::Means;
-use allod_text::time_text::days_between;
+use allod_text::{
+    rhythm::Rhythm::{self, Months, Weeks},
+    time_text::days_between,
+};
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-use super::Rhythm::{self, Months, Weeks};
 use crate::{
     CARD, GROCERIES, INSURANCE, Payment, SERVICES, SHOPPING,
     payee::category::{OTHER, TRANSFERS},

@@ -1,10 +1,8 @@
 use allod_api::Means::{self, Card, DirectDebit, Online, Transfer};
+use allod_text::rhythm::Rhythm::{Months, Weeks};
 use jiff::{Span, civil::Weekday};
 
-use super::{
-    Rhythm::{Months, Weeks},
-    *,
-};
+use super::*;
 
 /// The payments to one payee, in statements that cover 2025 and 2026.
 struct Payee(Means, &'static str, Vec<(Date, i64)>);

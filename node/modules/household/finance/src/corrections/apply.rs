@@ -16,7 +16,7 @@ use crate::{
     contracts::Contract,
     movement::{Movement, Role},
     payee::{
-        self, Payee, brands,
+        Payee, brands,
         category::{OTHER, TRANSFERS},
     },
 };
@@ -247,7 +247,7 @@ impl Corrections {
 fn renamed_payee(payee: &Payee, name: &str) -> Arc<Payee> {
     Arc::new(Payee {
         name: name.to_owned(),
-        key: payee::key(name),
+        key: allod_text::names::key(name),
         ..payee.clone()
     })
 }

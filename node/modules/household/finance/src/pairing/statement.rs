@@ -278,7 +278,10 @@ impl Entry {
             let payee = payee::from_label(&self.counterparty, &self.description);
             ReadLabel {
                 payee: payee.map(|payee| payee.key).unwrap_or_default(),
-                text: payee::key(&format!("{} {}", self.counterparty, self.description)),
+                text: allod_text::names::key(&format!(
+                    "{} {}",
+                    self.counterparty, self.description
+                )),
             }
         })
     }

@@ -4,11 +4,12 @@
 //! words give `stated`.
 
 use allod_api::Means;
+use allod_text::names::key;
 
 use super::{
     Kind, Payee,
     brands::Country,
-    category, key,
+    category,
     means::{self, combine},
     name::{ExtractedName, FieldKind, NameKind},
     trades,

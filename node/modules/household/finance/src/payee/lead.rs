@@ -4,10 +4,11 @@
 use std::ops::Range;
 
 use allod_api::Means;
+use allod_text::names::key;
 
 use super::{
     brands::{self, Country},
-    key, places,
+    places,
     words::{Class, Entry, Gap, Word, begins_with_class, leading_phrase},
 };
 

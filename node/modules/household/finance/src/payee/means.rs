@@ -6,11 +6,12 @@
 use std::{collections::BTreeMap, sync::LazyLock};
 
 use allod_api::Means;
+use allod_text::names::key;
 use jiff::civil::Date;
 use serde::Deserialize;
 
 use super::{
-    Payee, PaymentTexts, key,
+    Payee, PaymentTexts,
     words::{self, Class, Word},
 };
 

@@ -5,9 +5,10 @@ use std::{
     sync::LazyLock,
 };
 
+use allod_text::names::key;
 use serde::Deserialize;
 
-use super::{brands::Country, key};
+use super::brands::Country;
 
 /// The most words that are read of one label, and the most in an entry of the table.
 const WORDS_MAX: usize = 48;

@@ -47,10 +47,9 @@ use super::{
     listing,
     quota::{self, Quota},
 };
-use crate::companies::{
-    mail_senders::{is_removed, mail_writer},
-    register::RegisterSources,
-    stored_record::set_fields,
+use crate::{
+    companies::{mail_senders::is_removed, register::RegisterSources, stored_record::set_fields},
+    import_writer::import_writer,
 };
 
 /// The source of the values that came by mail.
@@ -162,7 +161,7 @@ impl SavedMailImport {
     /// A writer whose result belongs in [`Self::add`].
     pub fn writer(&self) -> Reply<ImportWriter> {
         let import = locked(&self.total).import.clone();
-        mail_writer(&self.name, import, self.is_dry_run)
+        import_writer(&self.name, import, self.is_dry_run)
     }
 
     pub fn add(&self, imported: ImportedJson) {
@@ -530,7 +529,7 @@ async fn write_saved_record(api: &Api, item: ImportItem, import: &SavedMailImpor
 /// Writes a record as a part of the mail accounts' import, and returns whether it is new.
 async fn write_record(api: &Api, item: ImportItem, seen_digest: Option<u64>) -> Reply<bool> {
     let import = api.load_row::<SeenFiles>().await?.import;
-    let imported = mail_writer(SOURCE, import, false)?
+    let imported = import_writer(SOURCE, import, false)?
         .write(api, SOURCE, None, [item].into_iter().collect())
         .await?;
     mailed::record_import(api, imported.import.clone(), mailed::BILLS).await?;

@@ -8,10 +8,10 @@ use allod_api::Subtype;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-use super::{
+use allod_bills::{
     debts::Debt,
     document::{Document, DocumentOrigin},
-    payment_matching::Ledger,
+    payment_matching::ledger::Ledger,
     transaction::Transaction,
 };
 

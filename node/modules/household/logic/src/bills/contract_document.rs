@@ -1,12 +1,13 @@
 //! The documents that may say something about a contract. None is in doubt or suspect.
 
 use allod_api::{BillState, Subtype};
+use allod_bills::document::BILL;
 use allod_search::Index;
 use allod_text::time_text::days_between;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-use super::{document::BILL, listing::ListedDocument};
+use super::listing::ListedDocument;
 
 /// An older document says nothing about the next payment, even of a yearly contract.
 const AGE_DAYS_MAX: i64 = 430;

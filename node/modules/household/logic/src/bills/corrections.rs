@@ -4,6 +4,10 @@
 use allod_api::{
     BillState, CorrectDocument, DOCUMENT_CATEGORIES, DOCUMENT_FIELDS, InstalmentState, OpenValue,
 };
+use allod_bills::{
+    debts::grouping::Joins,
+    document::{Confirmations, Document, DocumentOrigin, OTHER, parse_amount},
+};
 use allod_handlers::{
     index::with_index,
     server::{Api, Reply, bad_parameter, input::parse_record_path},
@@ -20,11 +24,12 @@ use allod_text::{
 use rust_decimal::Decimal;
 
 use super::{
-    debts::Joins,
-    document::{Confirmations, Document, DocumentOrigin, OTHER, PAID_BY_HAND, parse_amount},
+    document::PAID_BY_HAND,
     earlier_answers::EarlierAnswers,
-    listing::readings::{self, Answer},
-    listing::{ListedDocument, load_listing},
+    listing::{
+        ListedDocument, load_listing,
+        readings::{self, Answer},
+    },
 };
 use crate::{companies::stored_record, excerpt};
 
@@ -210,10 +215,7 @@ fn read_typed_accounts(text: &str, document: &Document) -> Reply<String> {
 pub async fn mark_paid(api: &Api, bill: &ListedDocument, payment: Option<String>) -> Reply<()> {
     let payment = match payment {
         Some(payment) => {
-            let record = format!(
-                "transaction/{}",
-                payment.strip_prefix("transaction/").unwrap_or(&payment)
-            );
+            let record = payment_record(&payment);
             let is_whole = pays_whole(api, bill, &record).await?;
             let ids = Vec::from_iter(bill.documents.iter().map(|document| document.id.clone()));
             let part = Confirmations::part_payment(&bill.document.id, &record);
@@ -244,6 +246,12 @@ pub async fn mark_paid(api: &Api, bill: &ListedDocument, payment: Option<String>
         vec![("paid_by", Value::text(payment))],
     )
     .await
+}
+
+/// The record of a payment, which is given by its id or its record.
+fn payment_record(payment: &str) -> String {
+    let id = payment.strip_prefix("transaction/").unwrap_or(payment);
+    format!("transaction/{id}")
 }
 
 /// Whether the payment with this `transaction` record pays all that is left of a bill, after what
@@ -318,12 +326,7 @@ pub async fn mark_unpaid(api: &Api, bill: &ListedDocument, payment: Option<Strin
         return unmark_instalments(api, bill).await;
     }
 
-    let named = payment.map(|id| {
-        format!(
-            "transaction/{}",
-            id.strip_prefix("transaction/").unwrap_or(&id)
-        )
-    });
+    let named = payment.as_deref().map(payment_record);
     let selected = match named {
         None if bill.json.is_guessed("paid_by") => bill.json.paid_by.clone(),
         named => named,

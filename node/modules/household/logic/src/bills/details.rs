@@ -7,7 +7,7 @@ use allod_handlers::{
 };
 use allod_protocol::model::value::{Date, Decimal};
 
-use super::document::Document;
+use allod_bills::document::Document;
 
 /// Loads the details of a document from its record.
 pub async fn load_details(api: &Api, document: &Document) -> Reply<Details> {

@@ -6,7 +6,7 @@ use allod_handlers::server::rows::{SingletonRow, short_digest};
 use allod_protocol::model::codec::Coded;
 use serde::{Deserialize, Serialize};
 
-use super::document::Document;
+use allod_bills::document::Document;
 
 /// What the person said about the bills from before their statements, by the digest of a document's
 /// id. One row holds it all, so that one answer about a thousand bills is one durable step.

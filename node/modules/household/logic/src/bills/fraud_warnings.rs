@@ -13,17 +13,19 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use allod_api::{BillWarning, DocumentJson, SenderKind, Standing, Subtype};
+use allod_bills::{
+    debts::Debt,
+    document::{BILL, Confirmations, Document, DocumentOrigin, OTHER},
+    payment_matching::{self, ClaimPriority, ledger::Ledger},
+    transaction::PaymentHistory,
+};
 use allod_finance::payee::brands;
 use allod_text::account::{self, Account};
 use itertools::Itertools;
 use rust_decimal::Decimal;
 
 use super::{
-    debts::Debt,
-    document::{BILL, Confirmations, Document, DocumentOrigin, OTHER},
     identity::accepted_key,
-    payment_history::PaymentHistory,
-    payment_matching::{self, ClaimPriority, Ledger},
     saved_mail::{self, UsualAccount},
     track_record::TrackRecord,
 };

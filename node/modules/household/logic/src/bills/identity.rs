@@ -6,6 +6,10 @@
 use std::{collections::HashMap, sync::Arc};
 
 use allod_api::{ID_PREFIX, Means, SenderKind, is_shared_sender};
+use allod_bills::document::{
+    Confirmations, Document, DocumentOrigin, KnownCompany,
+    sender::{SenderAnswer, words_of},
+};
 use allod_finance::payee::brands;
 use allod_text::{
     look_alike::{spelling_key, to_latin, without_number},
@@ -15,14 +19,9 @@ use itertools::Itertools;
 use jiff::Timestamp;
 use rust_decimal::Decimal;
 
-use crate::{
-    bills::document::{
-        Confirmations, Document, DocumentOrigin, KnownCompany, SenderAnswer, words_of,
-    },
-    companies::{
-        register::{CompanyEntry, Register},
-        sender_answers::SenderAnswers,
-    },
+use crate::companies::{
+    register::{CompanyEntry, Register},
+    sender_answers::SenderAnswers,
 };
 
 /// The fewest characters of a company's name that count as a part of a longer name.

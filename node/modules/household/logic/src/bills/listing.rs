@@ -13,12 +13,15 @@ use std::{
 };
 
 use allod_api::{
-    BillWarning, DOCUMENT_KIND, Day, DocumentJson, INVOICE_KIND, OpenValue, Standing,
+    BillWarning, DOCUMENT_KIND, DocumentJson, INVOICE_KIND, OpenValue, Standing,
     WAITING_DOCUMENT_KIND,
 };
-use allod_finance::payee;
+use allod_bills::{
+    debts::{self, Debt, grouping::Joins},
+    document::{Confirmations, Document, DocumentOrigin},
+    payment_matching::ledger::{Evidence, Ledger},
+};
 use allod_handlers::{
-    books::books,
     index::with_index,
     server::{Api, Reply},
 };
@@ -27,28 +30,26 @@ use allod_protocol::{
     sharing::gift::acceptance::{Decision, ListDecisions},
 };
 use allod_search::Index;
-use allod_text::{account, time_text};
-use allod_text::{address::Country, row::Row};
+use allod_text::{account, address::Country, names, row::Row, time_text};
 use itertools::{Itertools, izip};
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 use tokio::sync::Mutex;
 
 use super::{
-    debts::{self, Debt, Joins},
-    document::{Confirmations, Document, DocumentOrigin, PAID_BY_HAND},
+    document::PAID_BY_HAND,
     earlier_answers::EarlierAnswers,
     fraud_warnings::{self, Assessment},
     identity,
     payment_history::{self, Statements},
-    payment_matching::{Evidence, Ledger},
     transfer,
     views::{self, StateContext},
 };
 use crate::{
+    books::books,
     collected_statements::{AcceptedStatements, believed_books},
     companies::register::RegisterSources,
-    excerpt,
+    excerpt, today,
 };
 
 /// The fewest characters of an id that name a document.
@@ -172,7 +173,7 @@ pub async fn search<'l>(
     words: &str,
 ) -> Reply<Vec<&'l ListedDocument>> {
     let split = |text: &str| -> Vec<String> {
-        payee::key(text)
+        names::key(text)
             .split_whitespace()
             .map(|word| format!(" {word}"))
             .collect()
@@ -221,7 +222,7 @@ pub async fn load_listing(api: &Api) -> Reply<Arc<Listing>> {
     // build.
     let sources = RegisterSources::load_without_peers(api).await?;
     let inputs = ListingInputs {
-        today: Day::from_timestamp(api.now()).date(),
+        today: today(api).date(),
         revisions: with_index(api, |index| SOURCE_KINDS.map(|kind| index.revision(kind))).await?,
         register_revision: sources.revision(),
         shops,
@@ -486,7 +487,7 @@ fn matches_words(document: &Document, row: &Row, words: &[String]) -> bool {
         .map(|name| row.text(name))
         .chain([document.title.as_str()]);
     let text: String = texts
-        .flat_map(|text| [" ".to_owned(), payee::key(text)])
+        .flat_map(|text| [" ".to_owned(), names::key(text)])
         .collect();
     words.iter().all(|word| text.contains(word))
 }

@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use allod_api::{
-    BillState, CollectedStatementJson, DocumentJson, OwedAmountJson, OwedJson, OwedSumJson,
+    BillState, CollectedStatementJson, DocumentJson, OwedAmountJson, OwedJson, OwedSumJson, Text,
     invoice::format_with_cents,
 };
 use allod_handlers::server::{Api, Reply};
@@ -97,12 +97,7 @@ fn sum_bills<'b>(
     amount_of: impl Fn(&DocumentJson) -> Decimal,
 ) -> OwedSumJson {
     let amounts = bills
-        .map(|bill| {
-            (
-                bill.currency.as_deref().unwrap_or_default(),
-                amount_of(bill),
-            )
-        })
+        .map(|bill| (bill.currency.as_text(), amount_of(bill)))
         .collect_vec();
     OwedSumJson {
         count: amounts.len() as u64,

@@ -6,6 +6,7 @@
 use std::path::Path;
 
 use allod_api::{AddPaperBill, DocumentJson, paper_bill_file_type, safe_name};
+use allod_bills::document::{BILL, CREDIT_NOTE};
 use allod_formats::import::document::record_path_for;
 use allod_handlers::{
     files,
@@ -17,11 +18,7 @@ use allod_protocol::model::value::{Scalar, Type, Value};
 use allod_runtime::{country, failure::NodeRefusal};
 use rust_decimal::Decimal;
 
-use super::{
-    corrections::read_typed_currency,
-    document::{BILL, CREDIT_NOTE},
-    listing,
-};
+use super::{corrections::read_typed_currency, listing};
 use crate::companies::stored_record::{set_fields, validate_name};
 
 /// No household gets a larger bill, so it is a slip of the keyboard.

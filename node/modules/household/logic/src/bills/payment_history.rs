@@ -9,6 +9,11 @@ use std::{
 };
 
 use allod_api::{Means, PAYMENT_PREFIX};
+use allod_bills::{
+    debts::Debt,
+    document::{Confirmations, DocumentOrigin, OTHER},
+    transaction::Transaction,
+};
 use allod_finance::{
     Books, Payment,
     payee::{self, brands},
@@ -17,6 +22,7 @@ use allod_protocol::model::time::Timestamp;
 use allod_search::Index;
 use allod_text::{
     account::{Account, compact_reference},
+    names,
     row::truncate_label,
     sender_names::name_key,
     time_text::days_between,
@@ -25,14 +31,9 @@ use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-pub use super::transaction::PaymentHistory;
-use super::{
-    debts::Debt,
-    document::{Confirmations, DocumentOrigin, OTHER},
-    transaction::Transaction,
-};
-use crate::collected_statements::AcceptedStatements;
-use crate::companies::register::Register;
+use crate::{collected_statements::AcceptedStatements, companies::register::Register};
+
+pub use allod_bills::transaction::PaymentHistory;
 
 /// A prepayment lies at most this long before its bill.
 const PREPAID_DAYS: i64 = 365;
@@ -324,7 +325,7 @@ fn to_transaction(payment: &Payment, sign: Decimal, index: &Index) -> Transactio
 }
 
 fn is_labelled_as_recurring(index: &Index, record: &str) -> bool {
-    let words_of = |field| payee::key(&index.field_text(record, field).unwrap_or_default());
+    let words_of = |field| names::key(&index.field_text(record, field).unwrap_or_default());
     let types = payee::TYPE_FIELDS.map(words_of);
     let texts = ["counterparty", "description"].map(words_of);
     let padded = format!(" {} {} ", types.join(" "), texts.join(" "));

@@ -5,7 +5,7 @@
 
 use std::collections::{HashMap, HashSet};
 
-use super::document::{Document, DocumentOrigin};
+use allod_bills::document::{Document, DocumentOrigin};
 
 /// The limit for each confirmed sender, and for all unconfirmed ones together.
 const SENDER_MAX: Usage = Usage {

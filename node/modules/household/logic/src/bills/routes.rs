@@ -2,28 +2,31 @@
 
 use allod_api::{
     AcceptStatement, AnswerEarlierBills, BillState, ConfirmDocument, CorrectDocument,
-    DOCUMENT_NEW_DAYS, Day, DocumentJson, ID_PREFIX, Items, JoinDocument, ListDocuments, OwedJson,
+    DOCUMENT_NEW_DAYS, DocumentJson, ID_PREFIX, Items, JoinDocument, ListDocuments, OwedJson,
     PayDocument, ShowDocument, ShowOwed, Subtype,
 };
+use allod_bills::document::DocumentOrigin;
 use allod_handlers::{
     index::with_index,
     server::{Api, Reply, Routes, bad_parameter},
 };
+use allod_household_wording::bills::id_of;
 use allod_protocol::model::refusal::Code;
 use allod_text::{
     sender_names::{name_key, short_name_key},
     time_text::days_between,
+    untrusted::plain_lines,
 };
 
 use super::{
     corrections,
-    document::DocumentOrigin,
     listing::{self, ListedDocument},
     owed, senders, views,
 };
 use crate::{
     collected_statements::{self, AcceptedStatements},
     companies::register::Register,
+    non_empty, today,
 };
 
 /// A notice of a higher price is current for this many days, since most come a month before the
@@ -51,7 +54,7 @@ pub fn routes() -> Routes {
 async fn list_documents(api: Api, request: ListDocuments) -> Reply<Items<DocumentJson>> {
     let only_due = request.due;
     let only_current = request.current;
-    let today = Day::from_timestamp(api.now()).date();
+    let today = today(&api).date();
     let all = listing::load_listing(&api).await?;
     let words = request.q.unwrap_or_default();
     let mut documents = listing::search(&api, &all, &words).await?;
@@ -141,7 +144,7 @@ async fn describe_with_text(api: &Api, id: &str) -> Reply<DocumentJson> {
         )
         .join("\n")
     });
-    let text = crate::non_empty(&allod_text::untrusted::plain_lines(&text.await?));
+    let text = non_empty(&plain_lines(&text.await?));
     if named.id == document.id {
         return Ok(DocumentJson { text, ..json });
     }
@@ -199,11 +202,7 @@ async fn confirm_document(api: Api, request: ConfirmDocument) -> Reply<DocumentJ
 async fn join_document(api: Api, request: JoinDocument) -> Reply<DocumentJson> {
     let (_, document) = listing::find_document(&api, &request.id).await?;
     let other = match &request.to {
-        Some(other) => Some(
-            listing::find_document(&api, other.rsplit('/').next().unwrap_or_default())
-                .await?
-                .1,
-        ),
+        Some(other) => Some(listing::find_document(&api, id_of(other)).await?.1),
         None => None,
     };
     corrections::join_documents(&api, &document, other.as_ref()).await?;

@@ -11,10 +11,10 @@ use allod_text::account::Account;
 use itertools::Itertools;
 use jiff::SignedDuration;
 
-use super::{
+use allod_bills::{
     debts::{Debt, is_follow_up},
     document::{BILL, Document},
-    payment_matching::Ledger,
+    payment_matching::ledger::Ledger,
 };
 
 /// Mails that were stored within this time count as one import, whose order a forger can choose by

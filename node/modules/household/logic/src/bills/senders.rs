@@ -8,9 +8,17 @@ use std::{
 use allod_api::{
     ACCOUNT_SEPARATOR, AnswerSender, BillState, BillWarning, ConfirmHarmlessSenders, DocumentJson,
     Items, ListSenders, OddBillJson, OpenValue, SenderJson, SenderKind, ShowSender, Standing,
-    Subtype, UndoSenderAnswer, invoice::format_with_cents, is_shared_sender,
+    Subtype, Text, UndoSenderAnswer, invoice::format_with_cents, is_shared_sender,
+};
+use allod_bills::{
+    debts::{asked_by, is_follow_up},
+    document::{
+        Confirmations, Document, DocumentOrigin, parse_amount,
+        sender::{SenderAnswer, words_of},
+    },
 };
 use allod_handlers::server::{Api, Reply, Routes, bad_parameter};
+use allod_household_wording::bills::id_of;
 use allod_protocol::model::refusal::Refusal;
 use allod_text::sender_names::{is_provider, name_key, short_name_key};
 use itertools::Itertools;
@@ -18,18 +26,18 @@ use rust_decimal::Decimal;
 
 use super::{
     corrections::read_typed_currency,
-    debts::{asked_by, is_follow_up},
-    document::{Confirmations, Document, DocumentOrigin, parse_amount, words_of},
     fraud_warnings::find_first,
     identity::accepted_key,
-    listing::readings::{self, Answer},
-    listing::{self, ListedDocument, Listing},
+    listing::{
+        self, ListedDocument, Listing,
+        readings::{self, Answer},
+    },
     owed,
 };
 use crate::{
     companies::{
         register::{CompanyEntry, Register, RegisterSources},
-        sender_answers::{SenderAnswer, digest, remove_answer, store_answer},
+        sender_answers::{digest, remove_answer, store_answer},
         stored_record::{lock_register, validate_name},
     },
     excerpt, non_empty,
@@ -348,7 +356,7 @@ impl<'d> Sender<'d> {
         };
         let mut accounts = Vec::new();
         if !is_unexplained && !self.json.demands_transfer {
-            let list = self.json.iban.as_deref().unwrap_or_default();
+            let list = self.json.iban.as_text();
             accounts.extend(list.split_terminator(ACCOUNT_SEPARATOR).map(str::to_owned));
         }
 
@@ -813,7 +821,7 @@ async fn answer_sender(api: Api, request: AnswerSender) -> Reply<SenderJson> {
     }
 
     if let Some(document) = &request.document {
-        let id = document.rsplit('/').next().unwrap_or_default();
+        let id = id_of(document);
         let answer = sender.scam_of_one(id);
         let answer = answer.ok_or_else(|| bad_parameter("document", "is not this sender’s"))?;
         store_answer(&api, &answer).await?;
@@ -954,9 +962,10 @@ async fn accept(api: &Api, sender_key: &str, accounts: String) -> Reply<()> {
 #[cfg(test)]
 mod tests {
     use allod_api::SettlingPaymentJson;
+    use allod_bills::document::BILL;
 
     use super::*;
-    use crate::bills::{document::BILL, views::describe_document};
+    use crate::bills::views::describe_document;
 
     const OURS: &str = "FR7630006000011234567890189";
 

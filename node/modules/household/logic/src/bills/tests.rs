@@ -8,19 +8,17 @@ mod senders;
 use std::{collections::BTreeSet, sync::Arc};
 
 use allod_api::BillWarning::{self, *};
+use allod_bills::{
+    debts::{group_into_debts, grouping::Joins},
+    document::{BILL, Confirmations, Document, DocumentOrigin, sender::SenderAnswer},
+    transaction::{PaymentHistory, Transaction},
+};
 use allod_text::account::Account;
 use jiff::civil::{Date, date};
 
 use super::{
-    debts::{Joins, group_into_debts},
-    document::{BILL, Confirmations, Document, DocumentOrigin, PAID_BY_HAND},
-    fraud_warnings::assess_debts,
-    identity::accepted_key,
-    payment_history::PaymentHistory,
-    quota::Quota,
-    transaction::Transaction,
+    document::PAID_BY_HAND, fraud_warnings::assess_debts, identity::accepted_key, quota::Quota,
 };
-use crate::companies::sender_answers::SenderAnswer;
 
 const OURS: &str = "FR7630006000011234567890189";
 const HIS: &str = "DE89370400440532013000";

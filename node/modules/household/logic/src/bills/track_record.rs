@@ -13,10 +13,10 @@ use allod_text::{
     time_text::days_between,
 };
 
-use super::{
+use allod_bills::{
     debts::Debt,
     document::{BILL, Document},
-    payment_matching::Ledger,
+    payment_matching::ledger::Ledger,
     transaction::Transaction,
 };
 

@@ -5,7 +5,7 @@
 use allod_api::{DocumentJson, TransferJson};
 use allod_text::account::Account;
 
-use super::document::Document;
+use allod_bills::document::Document;
 
 /// The transfer that pays what is left of a debt to `account`. `bill` is its main document, and
 /// `json` describes it.

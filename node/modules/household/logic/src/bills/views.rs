@@ -4,19 +4,17 @@ use allod_api::{
     BillChangeJson, BillState, DiscountJson, DocumentJson, DocumentSummaryJson, InstalmentJson,
     InstalmentState, SettlingPaymentJson, invoice::format_with_cents,
 };
+use allod_bills::{
+    debts::{Debt, changes::Change},
+    document::{BILL, CREDIT_NOTE, Document, DocumentOrigin},
+    instalments::{Instalment, Progress},
+    payment_matching::ledger::{Ledger, Settlement},
+};
 use allod_text::time_text::{self, add_days, days_between};
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-use super::{
-    collection,
-    debts::{Change, Debt},
-    document::{BILL, CREDIT_NOTE, Document, DocumentOrigin},
-    earlier_answers::EarlierAnswers,
-    fraud_warnings::Assessment,
-    instalments::{Instalment, Progress},
-    payment_matching::{Ledger, Settlement},
-};
+use super::{collection, earlier_answers::EarlierAnswers, fraud_warnings::Assessment};
 use crate::non_empty;
 
 /// Without statements, the person is asked about the bills that were this many days past their day

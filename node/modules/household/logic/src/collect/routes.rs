@@ -11,7 +11,9 @@ use allod_api::{
     ListFolderOffers, ListFolders, RemoveFolder, RetryFile, Time,
 };
 use allod_handlers::server::{Api, Reply, Routes};
-use allod_protocol::{operations::import::ListImports, step::command::Page};
+use allod_imports_engine::import::ListImports;
+use allod_platform::file::canonical;
+use allod_protocol::step::command::Page;
 use allod_runtime::{computer::blocking, failure::NodeRefusal, limits::PAGE_MAX};
 
 use super::{
@@ -121,8 +123,7 @@ fn canonical_folder(folder: &str) -> Option<String> {
         return None;
     }
 
-    let canonical = allod_platform::file::canonical(path).ok()?;
-    canonical.into_os_string().into_string().ok()
+    canonical(path).ok()?.into_os_string().into_string().ok()
 }
 
 /// Lists the folder and an example for each account whose statements could be collected.
@@ -230,7 +231,7 @@ async fn collect_remove(api: Api, request: RemoveFolder) -> Reply<Items<Collecte
 async fn collect_retry(api: Api, request: RetryFile) -> Reply<Items<CollectedJson>> {
     let path = Path::new(&request.file);
     let file = if path.is_absolute() {
-        allod_platform::file::canonical(path).ok()
+        canonical(path).ok()
     } else {
         None
     };

@@ -5,7 +5,7 @@ use std::{
     path::Path,
 };
 
-use allod_filing::imports::files::UnopenedFile;
+use allod_formats::files::UnopenedFile;
 use allod_handlers::server::rows::short_digest;
 use allod_platform::file::{Positioned, canonical, modified_time};
 

@@ -19,12 +19,12 @@ use std::{
 
 use allod_api::{
     CollectWhy, ImportedJson,
+    export_layout::is_original,
     file_format::Format,
     table::{TableMap, Topic},
 };
-use allod_filing::imports::files::{Content, InputFile, InputFiles, Inspected, file_name_of};
 use allod_formats::{
-    export::is_original,
+    files::{Content, InputFile, InputFiles, Inspected, file_name_of},
     import::{
         self, Budget, EncodedImport, Hints, ImportError, Imported, TableMaps, mail::mbox,
         opening::Opener,
@@ -33,9 +33,10 @@ use allod_formats::{
 use allod_handlers::server::{Api, Reply, rows::short_digest};
 use allod_imports::{
     health,
+    pairing::Pairing,
     routes::{
-        ImportWriter, Pairing, find_contradiction, is_other_document, parse_import_id,
-        strip_origins, undo_import, would_disclose,
+        ImportWriter, find_contradiction, is_other_document, strip_origins, undo_import,
+        would_disclose,
     },
 };
 use allod_platform::file::being_written;
@@ -56,6 +57,7 @@ use super::{
 };
 use crate::{
     bills::attachments::SavedMailImport,
+    import_writer::import_writer,
     mail::saved::{Repeats, read_saved_mail},
 };
 
@@ -69,7 +71,7 @@ const PAUSE: Duration = Duration::from_secs(1);
 /// A large folder is scanned less often. The pause is this many times the scan's duration, up to a
 /// minute.
 const PAUSE_FACTOR: u32 = 200;
-const PAUSE_MAX: Duration = Duration::from_secs(60);
+const PAUSE_MAX: Duration = Duration::from_mins(1);
 
 /// Wakes the watcher.
 #[derive(Default)]
@@ -585,13 +587,8 @@ impl<'a> FolderScan<'a> {
         }
 
         let writer = ImportWriter {
-            name: name.to_owned(),
-            import: import.id.clone().map(parse_import_id).transpose()?,
-            dry_run,
-            may_change_lent: false,
             origin: ImportOrigin::Collected,
-            is_own_export: false,
-            allowed: Vec::new(),
+            ..import_writer(name, import.id.clone(), dry_run)?
         };
         let imported = match original {
             Some(original) => {

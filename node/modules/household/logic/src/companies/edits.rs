@@ -13,7 +13,7 @@ use allod_protocol::{
         command::{NodeKind, PeerState, PeerView},
     },
 };
-use allod_runtime::failure::{Failure, NodeRefusal};
+use allod_runtime::failure::NodeRefusal;
 use rust_decimal::Decimal;
 
 use super::{
@@ -37,19 +37,10 @@ async fn store_and_describe(
     describe_entry(api, &entry).await
 }
 
-fn no_such_payee(who: &str) -> Failure {
-    NodeRefusal::NoCompany {
-        name: who.to_owned(),
-    }
-    .into()
-}
-
 /// Shows any payee, even one that is not listed as a company.
 pub async fn companies_payee(api: Api, ShowPayee { who }: ShowPayee) -> Reply<CompanyJson> {
     let register = Register::load(&api).await?;
-    let entry = register
-        .find_payee(&who)
-        .ok_or_else(|| no_such_payee(&who))?;
+    let entry = register.require_payee(&who)?;
     describe_entry(&api, entry).await
 }
 
@@ -165,9 +156,7 @@ pub async fn companies_set(api: Api, request: CorrectCompany) -> Reply<CompanyJs
     let _lock = lock_register(&api).await;
     let sources = RegisterSources::load(&api).await?;
     let register = sources.register();
-    let entry = register
-        .find_payee(&request.who)
-        .ok_or_else(|| no_such_payee(&request.who))?;
+    let entry = register.require_payee(&request.who)?;
 
     let mut corrections = Vec::new();
     if let Some(category) = category {

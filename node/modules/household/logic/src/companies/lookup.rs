@@ -5,7 +5,6 @@ use std::{collections::HashMap, sync::Arc};
 
 use allod_api::{CompanyJson, HoldJson, KnownBy, PaidJson, data_categories};
 use allod_handlers::{
-    books::books,
     peers::load_given_grants,
     records::sender::load_sender,
     server::{Api, Reply},
@@ -25,12 +24,13 @@ use tokio::sync::Mutex;
 use super::{
     corrections::correction_json_with_currency,
     directory::DirectoryMatch,
+    directory_files::load_directory,
     peer_cache,
     recipient::resolve_recipient,
     register::{CompanyEntry, Register, RegisterSources},
     stored_record::StoredRecord,
 };
-use crate::non_empty;
+use crate::{books::books, non_empty};
 
 /// Returns the present name of the company that `who` names, and every id that names it.
 pub async fn find_name_and_ids(api: &Api, who: &str) -> Reply<(String, Vec<String>)> {
@@ -209,7 +209,7 @@ pub async fn describe_entries(api: &Api, entries: &[&CompanyEntry]) -> Reply<Vec
     let grants = load_grants(api, entries).await?;
     let grants_by_peer = grants.iter().into_group_map_by(|grant| &grant.peer);
     let request_counts = count_requests(api).await?;
-    let directory = super::directory_files::load_directory(api).await?;
+    let directory = load_directory(api).await?;
     let country = load_sender(api).await?.country;
 
     let mut companies = Vec::new();

@@ -6,14 +6,11 @@ use std::collections::HashMap;
 
 use allod_api::{ImportedJson, Sender};
 use allod_finance::Books;
-use allod_handlers::{
-    books::books,
-    server::{
-        Api, Reply, bad_parameter,
-        input::{parse_kind, parse_path},
-    },
+use allod_handlers::server::{
+    Api, Reply, bad_parameter,
+    input::{parse_kind, parse_path},
 };
-use allod_imports::routes::{ImportWriter, parse_import_id};
+use allod_imports::routes::ImportWriter;
 use allod_messages::letter_format::is_email;
 use allod_protocol::{
     model::{
@@ -29,6 +26,7 @@ use allod_text::{
 use serde_json::json;
 
 use super::stored_record::{StoredRecord, lock_register};
+use crate::books::books;
 
 /// The most senders that mail adds to the register, all of which are held in memory. Further ones
 /// are left out.
@@ -151,18 +149,4 @@ fn to_import_item(sender: Sender) -> Reply<ImportItem> {
         record,
         filled.filter_map(to_field).collect(),
     ))
-}
-
-/// A writer for what mail brings. It changes nothing that is lent. `import` is the whole id of the
-/// import that it adds to.
-pub fn mail_writer(name: &str, import: Option<String>, dry_run: bool) -> Reply<ImportWriter> {
-    Ok(ImportWriter {
-        name: name.to_owned(),
-        import: import.map(parse_import_id).transpose()?,
-        dry_run,
-        may_change_lent: false,
-        origin: command::ImportOrigin::Received,
-        is_own_export: false,
-        allowed: Vec::new(),
-    })
 }

@@ -8,9 +8,12 @@ use std::{
 use allod_api::{ContractPriceJson, Means, PaidJson, PayeeGuessJson};
 use allod_finance::{
     Books, Payment,
-    payee::{self, Payee, means::PaymentSpan},
+    payee::{Payee, means::PaymentSpan},
 };
-use allod_text::sender_names::{name_key, short_name_key};
+use allod_text::{
+    names,
+    sender_names::{name_key, short_name_key},
+};
 use itertools::Itertools;
 use jiff::civil::Date;
 
@@ -232,7 +235,7 @@ fn contract_prices_by_payee(books: &Books) -> HashMap<String, Vec<ContractPriceJ
             amount: contract.price.to_string(),
             currency: contract.currency.clone(),
         };
-        (payee::key(&contract.name), price)
+        (names::key(&contract.name), price)
     });
     prices.into_group_map()
 }

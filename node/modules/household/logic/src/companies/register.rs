@@ -14,6 +14,7 @@ use std::{
 };
 
 use allod_api::{ID_PREFIX, Sender, SenderKind};
+use allod_bills::document::sender::SenderAnswer;
 use allod_finance::{
     Books,
     corrections::{CorrectedCompany, Corrections},
@@ -25,7 +26,6 @@ use allod_handlers::{
 };
 use allod_protocol::step::command::{self, NodeKind, PeerState, PeerView};
 use allod_runtime::{failure::NodeRefusal, system::locked};
-pub use allod_text::sender_names::short_name_key;
 use allod_text::{
     look_alike::spelling_key,
     sender_names::{first_label, is_government, is_mail_domain_of, name_key},
@@ -33,14 +33,17 @@ use allod_text::{
 use itertools::Itertools;
 use tokio::sync::Mutex;
 
-pub use self::entry::{CompanyEntry, undo_correction};
 use super::{
     payee_summary::PayeeSummary,
     peer_cache,
-    sender_answers::{SenderAnswer, SenderAnswers, read_answer},
+    sender_answers::{SenderAnswers, read_answer},
     stored_record::StoredRecord,
 };
 use crate::collected_statements::believed_books;
+
+pub use allod_text::sender_names::short_name_key;
+
+pub use self::entry::{CompanyEntry, undo_correction};
 
 /// The data from which the register is built.
 pub struct RegisterSources {
@@ -629,6 +632,14 @@ impl Register {
             Some(index) => Some(&self.entries[index]),
             None => self.find_by_sender(&who.to_lowercase()),
         }
+    }
+
+    /// Like [`Self::find_payee`], but refuses a name that fits no payee.
+    pub fn require_payee(&self, who: &str) -> Reply<&CompanyEntry> {
+        let name = who.to_owned();
+        Ok(self
+            .find_payee(who)
+            .ok_or(NodeRefusal::NoCompany { name })?)
     }
 
     /// Finds the known company that has a name with this key, or else one that looks the same.

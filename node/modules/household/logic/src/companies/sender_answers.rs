@@ -6,7 +6,7 @@
 use std::{collections::HashMap, sync::Arc};
 
 use allod_api::SenderKind;
-pub use allod_handlers::bills::document::SenderAnswer;
+pub use allod_bills::document::SenderAnswer;
 use allod_handlers::server::{Api, Reply};
 use allod_protocol::model::value::{Scalar, Value};
 use data_encoding::HEXLOWER;

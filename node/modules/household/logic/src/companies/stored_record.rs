@@ -23,7 +23,7 @@ use allod_protocol::{
     step::command::{self, Input, SetItem},
 };
 use allod_runtime::failure::{Failure, NodeRefusal};
-use allod_text::{json, sender_names::name_key, untrusted::plain};
+use allod_text::{json, sender_names::name_key, time_text::format_sortable, untrusted::plain};
 use serde_json::{Map, Value as Json};
 use tokio::sync::{Mutex, OwnedMutexGuard};
 
@@ -152,7 +152,7 @@ pub fn validate_name(text: &str, detail: &str) -> Reply<String> {
 
 /// The present time, in the form in which records store it.
 pub fn now_as_text(api: &Api) -> String {
-    allod_text::time_text::format_sortable(api.now())
+    format_sortable(api.now())
 }
 
 /// Writes these fields of a record in one step.

@@ -15,7 +15,6 @@ use allod_finance::{
     },
 };
 use allod_handlers::server::{Api, Reply};
-use allod_runtime::failure::NodeRefusal;
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::{Decimal, prelude::ToPrimitive};
@@ -162,11 +161,7 @@ pub async fn unknown_payees_answer(
         } else {
             Change::Category(require_category(&answer.category)?)
         };
-        let entry = register
-            .find_payee(&answer.payee)
-            .ok_or(NodeRefusal::NoCompany {
-                name: answer.payee.clone(),
-            })?;
+        let entry = register.require_payee(&answer.payee)?;
         corrections.push(entry.new_correction(change));
     }
 

@@ -10,7 +10,7 @@ use allod_handlers::server::{
     Api, Reply,
     rows::{SingletonRow, short_digest},
 };
-use allod_messages::imports::unsubscribe_site;
+use allod_household_wording::senders::unsubscribe_site;
 use allod_protocol::model::{codec::Coded, time::Timestamp};
 use allod_runtime::{
     computer::web::post_one_click,
@@ -29,7 +29,7 @@ use super::{
 /// How long a company's site may take to answer.
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(20);
 /// Mail that was on its way is not held against a company. Gmail and Yahoo give senders two days.
-const GRACE: Duration = Duration::from_secs(2 * 86_400);
+const GRACE: Duration = Duration::from_hours(48);
 /// How many senders are remembered. Beyond that, the oldest is dropped.
 const SENDERS_MAX: usize = 5_000;
 

@@ -5,39 +5,40 @@
 //! payments don't show yet. The person's corrections come last. Every screen reads this one list.
 
 mod documents;
-mod offers;
+pub mod offers;
 mod record;
 #[cfg(test)]
 mod tests;
 
 use std::collections::HashMap;
 
-use allod_api::{CancelledJson, ContractJson, CorrectContract, Day, LateDebitJson};
+use allod_api::{CancelledJson, ContractJson, CorrectContract, LateDebitJson};
 use allod_finance::Books;
 use allod_handlers::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_messages::insights::{decimal_text, figures::payment_label};
+use allod_household_wording::insights::{decimal_text, figures::payment_label};
 use allod_runtime::failure::NodeRefusal;
 use allod_search::Index;
 use allod_text::sender_names::name_key;
 use itertools::Itertools;
 use jiff::civil::Date;
 
-use self::record::Record;
+use self::{offers::ChosenOffers, record::Record};
 use super::names;
 use crate::{
     bills::{
         contract_document::{ContractDocument, printed_renewal},
         listing::load_listing,
     },
-    buying::{has_offer_source, switches::load_chosen_offers},
     collected_statements::believed_books,
     companies::register::RegisterSources,
     contract_notes::{self, NoteSubject},
     excerpt,
+    insights::contracts::offers::has_offer_source,
     letters::cancellations::Cancellation,
+    today,
 };
 
 /// The contracts and the cancellations, as the API shows them.
@@ -52,7 +53,7 @@ pub struct ContractOverview {
 pub async fn load_overview(api: &Api) -> Reply<ContractOverview> {
     let believed = believed_books(api).await?;
     let books: &Books = &believed;
-    let today = Day::from_timestamp(api.now()).date();
+    let today = today(api).date();
     let records = load_records(api, books, today).await?;
     let mut labels = load_ambiguous_labels(api, books).await?;
     let mut guessed_names = guess_names(books, &labels);
@@ -97,7 +98,7 @@ pub async fn correct(api: &Api, request: &CorrectContract) -> Reply<ContractJson
         id: excerpt(&request.id),
     };
 
-    let today = Day::from_timestamp(api.now()).date();
+    let today = today(api).date();
     let records = load_records(api, books, today).await?;
     let record = records
         .iter()
@@ -114,8 +115,10 @@ pub async fn correct(api: &Api, request: &CorrectContract) -> Reply<ContractJson
 /// Builds the records. They begin with the contracts of the books, in their order.
 async fn load_records(api: &Api, books: &Books, today: Date) -> Reply<Vec<Record>> {
     let mut records: Vec<Record> = books.contracts.iter().map(Record::detected).collect();
-    for offer in load_chosen_offers(api, books).await? {
-        offers::apply_offer(&mut records, books, &offer);
+    for ChosenOffers(load) in api.contributions() {
+        for offer in load(api, books).await? {
+            offers::apply_offer(&mut records, books, &offer);
+        }
     }
     if records.is_empty() && books.payments.is_empty() {
         return Ok(records);
@@ -156,11 +159,8 @@ async fn load_printed_renewals(
     }
 
     let days = with_index(api, move |index| {
-        let mut days: Vec<(usize, Option<Date>)> = Vec::new();
-        for (position, path) in paths {
-            days.push((position, printed_renewal(index, &path)));
-        }
-        days
+        let read = |(position, path): (usize, String)| (position, printed_renewal(index, &path));
+        paths.into_iter().map(read).collect_vec()
     });
     for (position, day) in days.await? {
         records[position].printed_renewal = day;

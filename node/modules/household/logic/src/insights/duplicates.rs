@@ -7,7 +7,6 @@ use allod_api::{AnswerDuplicates, DOCUMENT_KIND, DuplicatesJson, Items, ListDupl
 use allod_finance::pairing::duplicates::{self, COPY_OF, Duplicates};
 use allod_formats::import::Records;
 use allod_handlers::{
-    books::books,
     index::with_index,
     server::{
         Api, Reply, bad_parameter,
@@ -15,14 +14,16 @@ use allod_handlers::{
         rows::{SingletonRow, short_digest},
     },
 };
+use allod_household_wording::insights::decimal_text;
 use allod_imports::routes::ImportWriter;
-use allod_messages::insights::decimal_text;
 use allod_protocol::{
     model::{codec::Coded, path::FieldName, value::Value},
     step::command::{ImportItem, ImportOrigin},
 };
 use allod_search::Index;
 use serde::{Deserialize, Serialize};
+
+use crate::{books::books, import_writer::import_writer};
 
 /// The name of the import that marks copies.
 const IMPORT_NAME: &str = "duplicates";
@@ -38,10 +39,7 @@ impl SingletonRow for DistinctFiles {
 }
 
 pub(super) async fn list_duplicates(api: Api, _: ListDuplicates) -> Reply<Items<DuplicatesJson>> {
-    Ok(Items {
-        items: load_unanswered(&api).await?,
-        next: None,
-    })
+    Ok(Items::from_iter(load_unanswered(&api).await?))
 }
 
 pub(super) async fn answer_duplicates(
@@ -104,13 +102,8 @@ async fn mark_copies(api: &Api, found: &Duplicates) -> Reply<()> {
     }
 
     let writer = ImportWriter {
-        name: IMPORT_NAME.to_owned(),
-        import: None,
-        dry_run: false,
-        may_change_lent: false,
         origin: ImportOrigin::Chosen,
-        is_own_export: false,
-        allowed: Vec::new(),
+        ..import_writer(IMPORT_NAME, None, false)?
     };
     writer
         .write(api, IMPORT_NAME, None, records)

@@ -10,7 +10,7 @@ use allod_handlers::{
     index::with_index,
     server::{Api, Reply},
 };
-use allod_messages::insights::figures::parse_plausible;
+use allod_messages::figures::parse_plausible;
 use allod_search::Index;
 use allod_text::row::Row;
 use jiff::civil::Date;

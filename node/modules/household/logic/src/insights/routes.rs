@@ -14,7 +14,7 @@ use allod_finance::{
     sums::{Filter, Flow, GroupBy, INCOME, PeriodLength, Total, Totals},
 };
 use allod_handlers::server::{Api, Reply, Routes, bad_parameter};
-use allod_messages::insights::decimal_text;
+use allod_household_wording::insights::decimal_text;
 use allod_runtime::failure::NodeRefusal;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

@@ -1,12 +1,12 @@
 //! The handler that says how far the person's statements go, and whether a newer one is needed.
 
-use allod_api::{Day, ShowStatements, StatementAccountJson, StatementsJson};
+use allod_api::{ShowStatements, StatementAccountJson, StatementsJson};
 use allod_finance::coverage::CoveredAccount;
 use allod_handlers::server::{Api, Reply};
 use allod_text::account::compact_reference;
 
 use super::duplicates;
-use crate::{bills::listing::load_listing, collected_statements::believed_books};
+use crate::{bills::listing::load_listing, collected_statements::believed_books, today};
 
 /// How many of the last characters of an account's number name it.
 const NUMBER_SHOWN: usize = 4;
@@ -14,7 +14,7 @@ const NUMBER_SHOWN: usize = 4;
 pub(super) async fn show_statements(api: Api, _: ShowStatements) -> Reply<StatementsJson> {
     let books = believed_books(&api).await?;
     let accounts = &books.coverage.accounts;
-    let today = Day::from_timestamp(api.now()).date();
+    let today = today(&api).date();
     let is_outdated = accounts.iter().any(|account| account.is_outdated(today));
 
     let listing = load_listing(&api).await?;

@@ -7,15 +7,15 @@
 use std::{collections::HashMap, ops::RangeInclusive};
 
 use allod_api::{
-    BillState, ContractJson, Day, DocumentJson, PAYMENT_PREFIX, UPCOMING_DAYS, UpcomingJson,
+    BillState, ContractJson, DocumentJson, PAYMENT_PREFIX, Text, UPCOMING_DAYS, UpcomingJson,
     UpcomingKind, UpcomingPaymentJson, invoice::format_with_cents,
 };
-use allod_finance::{
-    Books,
-    contracts::{Rhythm, is_within_percent},
-};
+use allod_finance::{Books, contracts::is_within_percent};
 use allod_handlers::server::{Api, Reply};
-use allod_text::time_text::{add_days, days_between};
+use allod_text::{
+    rhythm::Rhythm,
+    time_text::{add_days, days_between},
+};
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
@@ -23,6 +23,7 @@ use super::contracts::load_overview;
 use crate::{
     bills::{listing::load_listing, owed::sum_by_currency},
     collected_statements::believed_books,
+    today,
 };
 
 /// A payment of a contract and one of a bill may be the same if they lie this close.
@@ -32,7 +33,7 @@ const RENEWAL_PERCENT: i64 = 25;
 
 /// Lists the payments from today on.
 pub async fn load(api: &Api) -> Reply<UpcomingJson> {
-    let today = Day::from_timestamp(api.now()).date();
+    let today = today(api).date();
     let listing = load_listing(api).await?;
     let bills = Vec::from_iter(listing.documents.iter().map(|listed| &listed.json));
     let contracts = load_overview(api).await?.contracts;
@@ -143,7 +144,7 @@ fn expect_bill(bill: &DocumentJson) -> Vec<Expected<'_>> {
             day: day.as_ref()?.parse().ok()?,
             name: bill.name(),
             amount: amount.parse().ok()?,
-            currency: bill.currency.as_deref().unwrap_or_default(),
+            currency: bill.currency.as_text(),
             bill: Some(bill),
         })
     };

@@ -13,7 +13,7 @@ use allod_handlers::{
     records::sender::load_sender,
     server::{Api, Reply},
 };
-use allod_messages::{
+use allod_household_wording::{
     insights::decimal_text,
     letters::{contracts, refusal::LetterRefusal, standing},
 };
@@ -24,10 +24,7 @@ use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;
 
-use super::{
-    listing::{list_sent_over_allod, today},
-    store,
-};
+use super::{listing::list_sent_over_allod, store};
 use crate::{
     bills::{
         contract_document::{ContractDocument, printed_renewal},
@@ -36,6 +33,7 @@ use crate::{
     collected_statements::believed_books,
     companies::lookup,
     contract_notes::{self, NoteSubject},
+    today,
 };
 
 /// A contract whose payments are at least this many days apart is paid once a year.

@@ -4,17 +4,14 @@ use std::collections::BTreeMap;
 
 use allod_api::{Day, Letter, LetterStanding, LetterStep, MoveRole, Proceeding, StepKind, Who};
 use allod_handlers::records::sender::LetterSender;
-use allod_messages::{
-    Lang,
-    letter_format::long_date,
-    letters::{
-        contracts,
-        law::{self, LAWS},
-        refusal::LetterRefusal,
-        standing,
-        wording::path_label,
-    },
+use allod_household_wording::letters::{
+    contracts,
+    law::{self, LAWS},
+    refusal::LetterRefusal,
+    standing,
+    wording::path_label,
 };
+use allod_messages::{Lang, letter_format::long_date};
 use allod_text::address::{Address, Line};
 use itertools::{Itertools, chain};
 

@@ -5,12 +5,12 @@ use allod_api::{
     Proceeding, RequestDirection, RequestJson, RequestState, RightOutcomeJson, StepKind, Time,
 };
 use allod_handlers::server::{Api, Reply};
-use allod_messages::letters::{refusal::LetterRefusal, standing};
+use allod_household_wording::letters::{refusal::LetterRefusal, standing};
 use allod_protocol::{exchanges::rights, model::refusal::Refusal, step::command::Page};
 use allod_text::time_text::parse_rfc3339;
 
 use super::store;
-use crate::companies::lookup;
+use crate::{companies::lookup, today};
 
 /// How a request reached the company.
 #[derive(Clone, Copy, PartialEq)]
@@ -18,11 +18,6 @@ pub(super) enum RequestChannel {
     Letter,
     /// The request went over Allod, and only a reminder or a complaint about it is a letter.
     Allod,
-}
-
-/// The current day by the node's clock.
-pub(crate) fn today(api: &Api) -> Day {
-    Day::from_timestamp(api.now())
 }
 
 /// Converts a request to its JSON form, with its state and its deadlines as of `today`.
@@ -92,6 +87,11 @@ pub(super) fn describe_request(
     }
 }
 
+/// Converts a request by letter to its JSON form, as it stands today.
+pub(super) fn describe_letter(api: &Api, proceeding: Proceeding) -> RequestJson {
+    describe_request(proceeding, today(api), RequestChannel::Letter)
+}
+
 /// Notes on a draft the open request by letter that it would repeat, if there is one.
 pub(super) async fn add_earlier_request(api: &Api, request: &mut RequestJson) -> Reply<()> {
     let Some(draft) = &mut request.letter else {
@@ -117,7 +117,7 @@ pub(super) async fn add_earlier_request(api: &Api, request: &mut RequestJson) ->
     });
     draft.earlier = others
         .into_iter()
-        .filter_map(|other| describe_request(other, today(api), RequestChannel::Letter).letter)
+        .filter_map(|other| describe_letter(api, other).letter)
         .filter_map(|other| other.as_earlier(&ids, draft.proceeding.right))
         .max_by_key(|earlier| (earlier.sent, earlier.on));
     Ok(())
@@ -188,11 +188,7 @@ pub async fn list_requests(
     let mut requests = list_over_allod(api, ours).await?;
     for mut proceeding in proceedings {
         strip_long_texts(&mut proceeding);
-        requests.push(describe_request(
-            proceeding,
-            today(api),
-            RequestChannel::Letter,
-        ));
+        requests.push(describe_letter(api, proceeding));
     }
     requests.sort_by_key(|request| request.asked);
 
@@ -230,11 +226,9 @@ pub async fn find_request(api: &Api, id_prefix: &str) -> Reply<RequestJson> {
             fits: format!("{}, {}", proceeding.request, request.request),
         }
         .into()),
-        (Some(proceeding), Err(failure)) if failure.id != "ambiguous-id" => Ok(describe_request(
-            proceeding,
-            today(api),
-            RequestChannel::Letter,
-        )),
+        (Some(proceeding), Err(failure)) if failure.id != "ambiguous-id" => {
+            Ok(describe_letter(api, proceeding))
+        }
         (_, over_allod) => over_allod,
     }
 }

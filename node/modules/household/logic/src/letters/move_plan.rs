@@ -13,10 +13,10 @@ use allod_handlers::{
     records::sender::{field_name, field_text, load_fields},
     server::{Api, Reply, input::parse_record_path, rows::SingletonRow},
 };
+use allod_household_wording::letters::refusal::LetterRefusal;
 use allod_messages::{
     Lang,
     fields::{ME, is_of_address},
-    letters::refusal::LetterRefusal,
 };
 use allod_protocol::{
     model::{codec::Coded, path::Kind, postal, refusal::Code, time::Timestamp},
@@ -31,7 +31,8 @@ use allod_text::address::{Address, Line};
 use serde::{Deserialize, Serialize};
 use tokio::sync::{Mutex, Notify, OwnedMutexGuard};
 
-use super::{composer::Correction, listing::today};
+use super::composer::Correction;
+use crate::today;
 
 /// The record that is updated too, as long as it holds the same address as the person's own
 /// details.
@@ -44,7 +45,7 @@ const MAIN_LINES: [&str; 3] = [
 ];
 /// The pause between two checks of the date. One long timer would not count the hours in which the
 /// computer sleeps.
-const CHECK_INTERVAL: Duration = Duration::from_secs(60);
+const CHECK_INTERVAL: Duration = Duration::from_mins(1);
 
 /// A move to a new address, from its planning until its checklist is done.
 #[derive(Clone, PartialEq, Serialize, Deserialize)]

@@ -12,17 +12,14 @@ use allod_api::{
     MailedRequestJson, Mailing, MailingOutcome, OWN_REPLIES_MAX, OwnReply, PreviewReply,
     Proceeding, ReplyDraft, ReplyPreviewJson, SendReply, StepKind, UploadAttachment,
 };
-use allod_filing::letter_file::{self, SendingHeaders};
+use allod_export::letter_file::{self, SendingHeaders};
 use allod_handlers::{
     files::{self, StoredFile},
     server::{Api, Reply, input::BufferedBody},
 };
+use allod_household_wording::letters::{refusal::LetterRefusal, standing};
 use allod_mail::Smtp;
-use allod_messages::{
-    Lang,
-    letter_format::long_date,
-    letters::{refusal::LetterRefusal, standing},
-};
+use allod_messages::{Lang, letter_format::long_date};
 use allod_protocol::model::refusal::Refusal;
 use allod_runtime::failure::NodeRefusal;
 use allod_text::time_text::format_sortable;
@@ -31,7 +28,7 @@ use tokio::sync::Mutex;
 
 use super::{
     composer::{check_text_length, paragraphs, recipient_for_letter},
-    listing::{RequestChannel, describe_request, find_proceeding, today},
+    listing::{describe_letter, find_proceeding},
     replies::may_answer_for,
     sending::{copy_to_sent_folder, list_sending_addresses, new_message_id},
     store::{self, ListItem},
@@ -39,6 +36,7 @@ use super::{
 use crate::{
     companies::lookup,
     mail_accounts::{self, Service},
+    today,
 };
 
 /// The uploaded files of replies that are not sent yet, the oldest first. No record refers to them,
@@ -401,7 +399,7 @@ async fn send_and_record(api: &Api, request: SendReply) -> Reply<MailedRequestJs
         store_unsent_reply(api, &mut proceeding, index, reply, &attachments).await?;
         mark_reply_sent(api, &mut proceeding, index).await?;
         return Ok(MailedRequestJson {
-            request: describe_request(proceeding, today(api), RequestChannel::Letter),
+            request: describe_letter(api, proceeding),
             in_sent_folder: false,
         });
     }
@@ -437,7 +435,7 @@ async fn send_and_record(api: &Api, request: SendReply) -> Reply<MailedRequestJs
         .await
         .unwrap_or(false);
     Ok(MailedRequestJson {
-        request: describe_request(proceeding, today(api), RequestChannel::Letter),
+        request: describe_letter(api, proceeding),
         in_sent_folder,
     })
 }

@@ -21,7 +21,7 @@ use allod_handlers::{
     records::sender::load_sender,
     server::{Api, Reply},
 };
-use allod_messages::letters::refusal::LetterRefusal;
+use allod_household_wording::letters::refusal::LetterRefusal;
 use allod_platform::sandbox::Stopped;
 use allod_protocol::model::time::Timestamp;
 use allod_runtime::failure::Failure;
@@ -31,13 +31,13 @@ use allod_text::{
 };
 
 use super::{
-    listing::{RequestChannel, describe_request, find_proceeding, today},
+    listing::{describe_letter, find_proceeding},
     store::{self, ListItem},
 };
 use crate::mail_accounts;
 
 /// How far the provider's clock may be behind ours.
-const CLOCK_SLACK: Duration = Duration::from_secs(86_400);
+const CLOCK_SLACK: Duration = Duration::from_hours(24);
 /// For how long after a mailing delivery reports are searched for its Message-ID.
 const DELIVERY_REPORT_WINDOW: Duration = Duration::from_secs(30 * 86_400);
 /// The limit for the stored files of a mail that anybody could have written.
@@ -602,9 +602,5 @@ pub async fn set_reply_aside(
 
     request.replies[index].aside = true;
     store::save_items(&api, &request, &[ListItem::Reply(index)]).await?;
-    Ok(describe_request(
-        request,
-        today(&api),
-        RequestChannel::Letter,
-    ))
+    Ok(describe_letter(&api, request))
 }

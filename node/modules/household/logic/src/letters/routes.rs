@@ -11,27 +11,24 @@ use allod_handlers::{
     records::sender::{self, LetterSender},
     server::{Api, Reply, Routes, bad_parameter, internal_failure},
 };
-use allod_messages::{
-    Lang,
-    letters::{
-        contracts::country_of, coverage::covered_questions, law, refusal::LetterRefusal, standing,
-    },
-    typed,
+use allod_household_wording::letters::{
+    contracts::country_of, coverage::covered_questions, law, refusal::LetterRefusal, standing,
 };
+use allod_messages::{Lang, typed};
 use allod_protocol::{exchanges::rights::RequestId, model::value::Type, step::command};
 use allod_text::time_text::format_sortable;
 
 use super::{
     cancellations::{self, letter_contracts},
     composer::{Composer, Correction, check_text_length, recipient_for_letter},
-    listing::{RequestChannel, add_earlier_request, describe_request, find_request, today},
+    listing::{RequestChannel, add_earlier_request, describe_request, find_request},
     move_plan::MovePlan,
     own_reply::{hold_attachment, preview_reply, send_reply},
     replies::set_reply_aside,
     sending::send_letter,
     store::{self, ListItem},
 };
-use crate::{companies::lookup, excerpt, mail_accounts};
+use crate::{companies::lookup, excerpt, mail_accounts, today};
 
 /// The routes of letters and of the replies to them.
 pub fn routes() -> Routes {

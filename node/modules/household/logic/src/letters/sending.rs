@@ -8,22 +8,23 @@ use allod_api::{
     LetterJson, LetterStep, MAILINGS_MAX, MailedRequestJson, Mailing, MailingOutcome, Medium,
     OutgoingMail, Proceeding, RequestJson, SendLetter, StepKind,
 };
-use allod_filing::letter_file::{self, SendingHeaders};
+use allod_export::letter_file::{self, SendingHeaders};
 use allod_handlers::server::{Api, Reply, internal_failure};
+use allod_household_wording::letters::{refusal::LetterRefusal, standing};
 use allod_mail::{Account, Imap, Smtp};
-use allod_messages::letters::{refusal::LetterRefusal, standing};
 use allod_text::time_text::format_sortable;
 use data_encoding::HEXLOWER;
 use sha2::{Digest, Sha256};
 
 use super::{
     composer::recipient_for_letter,
-    listing::{RequestChannel, add_earlier_request, describe_request, find_request, today},
+    listing::{add_earlier_request, describe_letter, find_request},
     store::{self, ListItem},
 };
 use crate::{
     companies::lookup,
     mail_accounts::{self, Service},
+    today,
 };
 
 /// Finds a request. If it has an unsent letter that can go by email, the result also describes the
@@ -148,7 +149,7 @@ async fn check_and_send(api: &Api, input: SendLetter) -> Reply<MailedRequestJson
         .await
         .unwrap_or(false);
     Ok(MailedRequestJson {
-        request: describe_request(proceeding.clone(), today(api), RequestChannel::Letter),
+        request: describe_letter(api, proceeding.clone()),
         in_sent_folder,
     })
 }

@@ -10,8 +10,7 @@ use allod_handlers::{
 };
 use allod_messages::{Lang, Messages, letter_format::long_date};
 
-use super::listing::today;
-use crate::companies::lookup;
+use crate::{companies::lookup, today};
 
 /// The route that writes terms as a letter.
 pub fn routes() -> Routes {

@@ -10,18 +10,16 @@ use allod_api::{
     RightWord::{self, Access, Cancel, Object, Restrict, Undo},
     StepKind, Who,
 };
-use allod_filing::letter_file;
+use allod_export::letter_file;
 use allod_handlers::records::sender::LetterSender;
-use allod_messages::{
-    Lang,
-    letters::{
-        contracts,
-        coverage::covered_questions,
-        law::{self, LAWS},
-        moving::public_bodies,
-        standing,
-    },
+use allod_household_wording::letters::{
+    contracts,
+    coverage::covered_questions,
+    law::{self, LAWS},
+    moving::public_bodies,
+    standing,
 };
+use allod_messages::Lang;
 use clap::ValueEnum;
 
 use super::{

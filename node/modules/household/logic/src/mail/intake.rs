@@ -4,7 +4,10 @@
 //! differ for saved mail. Nobody confirms its sender. And it can't be fetched again after a yes, so
 //! a private sender's bill is stored at once, and the question is asked on that bill.
 
-use std::{collections::BTreeSet, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
 
 use allod_api::{MailSkippedJson, MailWhy, Sender};
 use allod_formats::import::{
@@ -141,6 +144,23 @@ pub async fn parse_headers(
         Ok(headers.into_iter().map(Result::ok).collect())
     })
     .await
+}
+
+/// Joins the summaries that have the same sender with `merge`, and sorts them by sender.
+pub fn merge_by_sender(
+    summaries: impl IntoIterator<Item = Sender>,
+    merge: impl Fn(&mut Sender, Sender),
+) -> Vec<Sender> {
+    let mut merged = BTreeMap::<String, Sender>::new();
+    for summary in summaries {
+        match merged.get_mut(&summary.sender) {
+            Some(sender) => merge(sender, summary),
+            None => {
+                merged.insert(summary.sender.clone(), summary);
+            }
+        }
+    }
+    merged.into_values().collect()
 }
 
 /// The reader of one batch of mails, with what is known before they are handled.

@@ -14,7 +14,7 @@ use super::{login_retries::LoginRetries, reading};
 use crate::mail_accounts;
 
 /// The pause after the list of mail accounts could not be read.
-const RETRY_PAUSE: Duration = Duration::from_secs(60);
+const RETRY_PAUSE: Duration = Duration::from_mins(1);
 
 /// The lock that lets one reading run at a time.
 #[derive(Default)]

@@ -13,10 +13,10 @@ use allod_api::{MailAccountState, MailSkippedJson, MailWhy, Sender};
 use allod_formats::import::mail::{HeaderReader, Provider};
 use allod_handlers::server::{Api, Reply, rows::short_digest};
 use allod_imports::mailed;
-use allod_mail::{Account, BATCH_MAX, Error, Folder, FolderStatus, Imap, MailSummary, Role};
+use allod_mail::{Account, BATCH_MAX, Error, Folder, FolderStatus, Imap, MailSummary};
 use allod_protocol::model::time::Timestamp;
 use allod_runtime::failure::Failure;
-use allod_text::untrusted::plain;
+use allod_text::{mail_folder::Role, untrusted::plain};
 use itertools::Itertools;
 
 use super::{
@@ -26,7 +26,8 @@ use super::{
     private,
 };
 use crate::{
-    companies::mail_senders::{import_senders, mail_writer},
+    companies::mail_senders::import_senders,
+    import_writer::import_writer,
     letters::replies,
     mail_accounts::{self, MailAccount, Service},
 };
@@ -336,20 +337,6 @@ fn provider_of(account: &Account) -> Provider {
     Provider::new(&account.address, &account.imap.host)
 }
 
-/// Merges the tallies of each sender. It has one of its confirmed mail, and one of the rest.
-fn merge_by_sender(tallies: Vec<Sender>) -> Vec<Sender> {
-    let mut merged = BTreeMap::<String, Sender>::new();
-    for tally in tallies {
-        match merged.get_mut(&tally.sender) {
-            Some(sender) => sender.merge(tally),
-            None => {
-                merged.insert(tally.sender.clone(), tally);
-            }
-        }
-    }
-    merged.into_values().collect()
-}
-
 impl<'r> MailAccountReader<'r> {
     fn new(api: &'r Api, mail_account: &'r MailAccount) -> Self {
         let account = &mail_account.account;
@@ -587,8 +574,10 @@ impl<'r> MailAccountReader<'r> {
             let (tallies, last_bucket) = ledger::load_pending_senders(api, first_bucket).await?;
             next_bucket = last_bucket.checked_add(1);
 
-            let writer = mail_writer(address, import.clone(), false)?;
-            let imported = import_senders(api, merge_by_sender(tallies), writer).await?;
+            let writer = import_writer(address, import.clone(), false)?;
+            // A sender has one tally of its confirmed mail, and one of the rest.
+            let senders = intake::merge_by_sender(tallies, Sender::merge);
+            let imported = import_senders(api, senders, writer).await?;
             mailed::record_import(api, imported.import.clone(), mailed::COMPANIES).await?;
             ledger::clear_pending_senders(api, first_bucket, last_bucket).await?;
             import = imported.import.or(import);

@@ -3,9 +3,9 @@
 //! Its companies and documents belong to that import, so undoing it removes them. Replies stay with
 //! their letters.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use allod_api::{ImportMail, ImportedJson, MailWhy, Sender};
+use allod_api::{ImportMail, ImportedJson, MailWhy};
 use allod_formats::import::mail::{HeaderReader, HeaderSummary, Provider, mbox};
 use allod_handlers::server::{Api, Reply, input::BufferedBody, rows::short_digest};
 use allod_mail::BATCH_MAX;
@@ -103,7 +103,9 @@ pub async fn read_saved_mail(
     let batch = findings.batch;
     let companies = batch.mails.into_iter().filter_map(|(_, company)| company);
     let private_billers = batch.kept.into_iter().map(|(_, sender)| sender);
-    let senders = add_up(companies.chain(private_billers));
+    let senders = intake::merge_by_sender(companies.chain(private_billers), |sender, mail| {
+        sender.combine(mail, u32::saturating_add)
+    });
     import.add(import_senders(api, senders, import.writer()?).await?);
     if repeats == Repeats::Skip {
         ledger::remember_digests(api, new_digests).await?;
@@ -136,18 +138,4 @@ fn describe<'i>(
         header,
         place: Place::Saved(import),
     }
-}
-
-/// Adds up the single mails of each sender.
-fn add_up(mails: impl Iterator<Item = Sender>) -> Vec<Sender> {
-    let mut senders = BTreeMap::<String, Sender>::new();
-    for mail in mails {
-        match senders.get_mut(&mail.sender) {
-            Some(sender) => sender.combine(mail, u32::saturating_add),
-            None => {
-                senders.insert(mail.sender.clone(), mail);
-            }
-        }
-    }
-    senders.into_values().collect()
 }

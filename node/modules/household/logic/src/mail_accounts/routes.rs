@@ -23,7 +23,7 @@ use super::{
 
 /// With [`MAIL_ACCOUNT_CA_MAX_BYTES`], this many fit in one row.
 const MAIL_ACCOUNTS_MAX: usize = 10;
-const DEFAULT_INTERVAL: Duration = Duration::from_secs(15 * 60);
+const DEFAULT_INTERVAL: Duration = Duration::from_mins(15);
 const INTERVAL_MAX_SECONDS: u64 = 30 * 86_400;
 
 pub fn routes() -> Routes {

@@ -11,7 +11,8 @@ use allod_api::{
     data_categories::matches_query,
 };
 use allod_handlers::server::{Api, Reply, input::parse_field_path, rows::short_digest};
-use allod_messages::{Lang, Messages, fields::ME, letters::moving::public_bodies};
+use allod_household_wording::letters::moving::public_bodies;
+use allod_messages::{Lang, Messages, fields::ME};
 use allod_protocol::{
     model::{path::FieldPath, refusal::Code, time::Timestamp},
     step::command::{GrantState, GrantView, Mode, PeerState},

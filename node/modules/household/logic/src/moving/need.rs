@@ -3,7 +3,7 @@
 //! Only payments, a chosen offer and the person's own note count. Mail never does, so no stranger
 //! can add a task.
 
-use allod_api::{CompanyJson, ContractJson, Day, KnownBy, MoveRole, PaidJson};
+use allod_api::{CompanyJson, ContractJson, Day, KnownBy, MoveRole, PaidJson, Text};
 use allod_text::time_text::days_between;
 use jiff::civil::Date;
 
@@ -66,7 +66,7 @@ impl AddressNeed {
         let Some(paid) = &company.bank else {
             return false;
         };
-        let category = company.guess.category.as_deref().unwrap_or_default();
+        let category = company.guess.category.as_text();
         let is_running = self
             .contracts
             .iter()

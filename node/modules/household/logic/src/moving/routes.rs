@@ -10,7 +10,8 @@ use allod_handlers::{
     addresses::parse_lines,
     server::{Api, Reply, Routes, bad_parameter, rows::short_digest},
 };
-use allod_messages::{Lang, letters::refusal::LetterRefusal};
+use allod_household_wording::letters::refusal::LetterRefusal;
+use allod_messages::Lang;
 use allod_protocol::model::postal::LINE_MAX_BYTES;
 use allod_text::address::{Address, Line};
 
@@ -18,11 +19,11 @@ use super::checklist::{build_checklist, load_move_letters, may_have_been_sent, w
 use crate::{
     companies::lookup,
     letters::{
-        listing::today,
         move_plan::{self, CurrentAddress, MovePlan, MoveProgress, apply_if_due},
         routes::parse_optional_day,
         store::{self, ListItem},
     },
+    today,
 };
 
 /// The most ticks. This many take about 100 KB of the move's row.

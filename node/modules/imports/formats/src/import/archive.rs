@@ -2,7 +2,6 @@
 //!
 //! Nothing is written to disk, so their names are never used as paths.
 
-#[cfg(not(target_arch = "wasm32"))]
 pub(super) mod streaming;
 
 use std::io::{self, Read, Seek};
@@ -53,7 +52,6 @@ impl UnpackBudget {
 
     /// Whether this many bytes may still be unpacked.
     #[must_use]
-    #[cfg(not(target_arch = "wasm32"))]
     pub const fn allows(&self, size_bytes: u64) -> bool {
         size_bytes <= self.unpacked_bytes
     }
@@ -217,7 +215,7 @@ impl<R: Read + Seek> Iterator for Archive<R> {
 pub fn sniff_unsupported(file: impl Read, name: &str, bytes: &mut Vec<u8>) -> Option<LooksLike> {
     match file.take(SNIFF_MAX_BYTES as u64 + 1).read_to_end(bytes) {
         // An original goes back to its record as it is, whatever it holds.
-        Ok(_) if crate::export::is_original(name) => None,
+        Ok(_) if allod_api::export_layout::is_original(name) => None,
         // Whether a ZIP file is a workbook shows only at its end.
         Ok(_) => detect::detect_format(bytes, name)
             .err()

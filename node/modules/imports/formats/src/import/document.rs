@@ -6,11 +6,9 @@
 //! document. In variable names, a "reading" is the
 //! [`DocumentContent`] that was extracted from a document.
 
-#[cfg(not(target_arch = "wasm32"))]
 mod confined;
-mod guess;
+pub mod guess;
 mod invoice;
-#[cfg(not(target_arch = "wasm32"))]
 pub mod mail;
 mod payment_part;
 mod pdf;
@@ -36,7 +34,6 @@ use allod_text::{
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 
-#[cfg(not(target_arch = "wasm32"))]
 pub use self::confined::*;
 pub use self::guess::mail::{is_about_money, is_named_like_invoice, looks_like_bill};
 use self::{guess::sums::Sums, payment_part::PaymentPart, rows::Row};

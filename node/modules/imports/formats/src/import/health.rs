@@ -8,7 +8,7 @@
 //! 3. The node [`merge`]s these with the stored ones, and adds each day's `steps` and `sleep`.
 
 mod export;
-mod merge;
+pub mod merge;
 mod series;
 #[cfg(test)]
 mod tests;
@@ -78,7 +78,7 @@ pub(super) fn is_condensed(bytes: &[u8]) -> bool {
 /// taken for one.
 pub(super) fn may_be_export(beginning: &[u8], name: &str) -> bool {
     !is_condensed(beginning)
-        && !crate::export::is_original(name)
+        && !allod_api::export_layout::is_original(name)
         && export::find_root(beginning).is_some()
 }
 
@@ -105,7 +105,6 @@ pub(super) fn condense(file: &mut dyn Read) -> io::Result<Vec<u8>> {
 
     // This child stays for the next file, while three other processes hold the samples.
     drop(export);
-    #[cfg(not(target_arch = "wasm32"))]
     allod_platform::process::give_back_memory();
     Ok(bytes)
 }

@@ -18,7 +18,11 @@ mod typing;
 
 use std::{collections::HashMap, fmt};
 
-use allod_api::{ACCEPTED_MEMBER, file_format::Format};
+use allod_api::{
+    ACCEPTED_MEMBER,
+    export_layout::{RECORDS_MEMBER, VERSION, VERSION_MEMBER},
+    file_format::Format,
+};
 use allod_protocol::{
     model::{
         limits::{FIELDS_PER_RECORD_MAX, ITEMS_PER_VALUE_MAX, VALUE_MAX_BYTES},
@@ -49,7 +53,6 @@ use super::{
     text::decode,
     too_many_fields, value_too_large,
 };
-use crate::export::{RECORDS_MEMBER, VERSION, VERSION_MEMBER};
 
 /// The depths to which objects are flattened. The next is tried if one gives too many fields.
 const FLATTENING_DEPTHS: [usize; 3] = [usize::MAX, 2, 1];

@@ -1,11 +1,9 @@
 //! The limits of the importers, each with its reason.
 
-#[cfg(not(target_arch = "wasm32"))]
 mod children;
 
 use allod_platform::sandbox::{Allowance, MIB};
 
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) use self::children::*;
 
 /// The largest file. It is read into memory, and its encoded records take about twice as much.

@@ -7,12 +7,10 @@ mod alias;
 mod authentication;
 mod author;
 pub mod mbox;
-#[cfg(not(target_arch = "wasm32"))]
 mod summary;
 #[cfg(test)]
 mod tests;
 
-#[cfg(not(target_arch = "wasm32"))]
 pub use self::summary::{HEADERS_JOB, HeaderReader, HeaderSummary};
 pub use self::{
     authentication::{Provider, ResultsHeader},

@@ -180,7 +180,7 @@ fn run_in_child(parent: &Parent) -> io::Result<()> {
 
     match parent.size_bytes() {
         // An exported original is kept as it is, even if it is an archive.
-        _ if crate::export::is_original(&name) => {}
+        _ if allod_api::export_layout::is_original(&name) => {}
         Some(size_bytes) => {
             file.rewind()?;
             if let Some(mut archive) = Archive::open(file, size_bytes) {

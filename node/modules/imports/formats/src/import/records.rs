@@ -6,7 +6,6 @@
 
 mod blocks;
 mod encoding;
-#[cfg(not(target_arch = "wasm32"))]
 mod frames;
 #[cfg(test)]
 mod tests;

@@ -3,6 +3,7 @@
 mod amplification;
 mod calendars;
 mod exports;
+mod round_trips;
 mod samples;
 mod statements;
 mod third_party_files;

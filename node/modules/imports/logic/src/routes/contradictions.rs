@@ -5,9 +5,10 @@ use std::collections::BTreeMap;
 use allod_api::{DOCUMENT_KIND, INVOICE_KIND, WAITING_DOCUMENT_KIND, file_format::Format};
 use allod_formats::import::Records;
 use allod_handlers::server::{Api, Reply};
+use allod_imports_engine::{commands::Import, page::ImportPage};
 use allod_protocol::{
     model::value::Value,
-    step::command::{self, FieldComparison, ImportPage, ImportProgress},
+    step::command::{FieldComparison, ImportProgress},
 };
 use allod_runtime::failure::NodeRefusal;
 
@@ -92,7 +93,7 @@ async fn compare(
             progress: so_far,
             ..take_page(records, &mut rest, None)
         };
-        let view = api.output(command::Import { page }).await?;
+        let view = api.output(Import { page }).await?;
         for (name, compared) in view.compared {
             let total = totals.entry(name).or_default();
             total.known += compared.known;

@@ -4,8 +4,13 @@
 use allod_api::{ImportedJson, SUMMED_RECORDS_MAX, SkippedJson, convert_all, file_format::Format};
 use allod_formats::import::{Position, Reason, Records, Skipped};
 use allod_handlers::{
-    books,
     server::{Api, Reply},
+    warm_up::warm_up,
+};
+use allod_imports_engine::{
+    commands::Import,
+    import::{Plan, TagItems},
+    page::{ImportPage, PlannedRecord},
 };
 use allod_platform::process;
 use allod_protocol::{
@@ -13,11 +18,10 @@ use allod_protocol::{
         id::ImportId,
         limits::{HELD_BACK_MAX, IMPORT_LISTED_MAX, IMPORT_STEPS_MIN},
     },
-    operations::import::{Plan, TagItems},
     record::SOURCE_OWN_EXPORT,
     step::command::{
-        self, AboutOtherView, Consent, ErasedRowView, HeldBackView, ImportCounts, ImportItem,
-        ImportOrigin, ImportPage, ImportProgress, ImportedView, PlannedRecord,
+        AboutOtherView, Consent, ErasedRowView, HeldBackView, ImportCounts, ImportItem,
+        ImportOrigin, ImportProgress, ImportedView,
     },
 };
 use allod_runtime::{
@@ -27,6 +31,7 @@ use allod_runtime::{
 };
 use allod_text::row::COLLECTED_PREFIX;
 use futures::future::join;
+use tokio::task::spawn_blocking;
 
 /// The prefix of an imported field's source. The file's name follows it.
 const SOURCE: &str = "import";
@@ -103,10 +108,10 @@ impl ImportWriter {
             drop((records, order));
             process::give_back_memory();
         };
-        let _ = tokio::task::spawn_blocking(release_memory).await;
+        let _ = spawn_blocking(release_memory).await;
 
         if !self.dry_run && total.counts.records <= SUMMED_RECORDS_MAX {
-            tokio::spawn(books::warm_up(api.clone()));
+            tokio::spawn(warm_up(api.clone()));
         }
 
         let ImportCounts {
@@ -170,7 +175,7 @@ impl ImportWriter {
             _ => failure,
         };
         let page = api
-            .output(command::Import { page })
+            .output(Import { page })
             .await
             .map_err(explain_full_disk)?;
 

@@ -126,7 +126,7 @@ async fn list_downloads(api: Api, _: ListDownloads) -> Reply<Items<DownloadJson>
     let named = views.iter().flat_map(|view| view.due_for.iter().copied());
     let names = Names::load(&api, named.collect()).await?;
     let downloads = views.into_iter().map(|view| download_json(view, &names));
-    Ok(Items::single_page(downloads.collect::<Vec<_>>()))
+    Ok(downloads.collect())
 }
 
 fn download_json(view: DownloadView, names: &Names) -> DownloadJson {

@@ -2,6 +2,7 @@
 
 use allod_api::{
     CustomerDeedJson, CustomerNewsJson, DueRequestJson, HeldPurgesJson, ShowCustomerNews, Time,
+    to_texts,
 };
 use allod_handlers::{
     index::contacts::Wait,
@@ -83,7 +84,7 @@ async fn customer_news(api: Api, request: ShowCustomerNews) -> Reply<CustomerNew
         requests: count(List::REQUESTS).max(waiting.requests.len()),
         due: due.collect(),
         proposing: count(List::PROPOSING),
-        asks: waiting.asks.iter().map(ToString::to_string).collect(),
+        asks: to_texts(&waiting.asks),
         doubted: doubted.collect(),
         others: unnamed(List::ASKS) + unnamed(List::DOUBTED),
         purges: waiting.purges,

@@ -1,11 +1,10 @@
 //! Reads what customers lend, in short steps and within a limit for each.
 
-use allod_handlers::server::Api;
+use allod_handlers::server::{Api, Reply};
 use allod_protocol::{
     model::{codec::Coded, id::RelationshipId, purpose::Purpose},
     step::command::{self, PersonView, Usage},
 };
-use allod_runtime::failure::Failure;
 
 /// People that are read in one step, which then takes a few milliseconds.
 pub const CUSTOMERS_PER_STEP: usize = 50;
@@ -17,7 +16,7 @@ pub async fn read_customers(
     people: &[RelationshipId],
     purposes: Option<Vec<Purpose>>,
     usage: &Usage,
-) -> Result<Vec<PersonView>, Failure> {
+) -> Reply<Vec<PersonView>> {
     let mut views = Vec::new();
     while views.len() < people.len() {
         let people = people[views.len()..]

@@ -18,7 +18,8 @@ use axum::{
 };
 use data_encoding::HEXLOWER;
 use prometheus_client::metrics::{counter::Counter, family::Family, histogram::Histogram};
-use rand_core::Rng;
+
+use super::webhook::random_bytes;
 
 /// The header that carries a call's id.
 pub const REQUEST_ID: &str = "X-Request-Id";
@@ -194,7 +195,5 @@ fn is_uuid(id: &str) -> bool {
 }
 
 fn random_request_id() -> String {
-    let mut bytes = [0; 16];
-    allod_platform::rng().fill_bytes(&mut bytes);
-    HEXLOWER.encode(&bytes)
+    HEXLOWER.encode(&random_bytes::<16>())
 }

@@ -9,12 +9,13 @@ use allod_daemon::HasNode;
 use allod_handlers::server::{Api, Reply, Routes, parse_optional_timestamp};
 use allod_protocol::{
     back_office::{
-        api_keys::{self, SecretHash},
+        api_keys::SecretHash,
         systems::{self, MIRROR, SecretChange, Webhook},
     },
     model::refusal::Refusal,
 };
 use allod_runtime::failure::NodeRefusal;
+use allod_shop_engine::api_keys;
 use data_encoding::HEXLOWER;
 use rand_core::Rng;
 
@@ -58,7 +59,7 @@ async fn key_add(api: Api, request: AddKey) -> Reply<AddedKeyJson> {
     let hash = SecretHash::from_secret(secret.as_bytes());
 
     let key = api
-        .output(systems::AddKey {
+        .output(api_keys::AddKey {
             name,
             scopes,
             system: request.system,

@@ -4,12 +4,10 @@
 //! writer to do that.
 
 use allod_daemon::HasNode;
-use allod_handlers::server::{Api, ApiError};
-use allod_protocol::{
-    back_office::api_keys::{SecretHash, UseKey},
-    model::refusal::Refusal,
-};
-use allod_runtime::failure::{Failure, NodeRefusal};
+use allod_handlers::server::{Api, ApiError, Reply};
+use allod_protocol::{back_office::api_keys::SecretHash, model::refusal::Refusal};
+use allod_runtime::failure::NodeRefusal;
+use allod_shop_engine::api_keys::UseKey;
 use axum::{
     extract::{Request, State},
     http::{HeaderMap, HeaderValue, header},
@@ -45,11 +43,7 @@ impl ApiKeyCheck {
     ///
     /// # Errors
     /// If the key is missing or not valid, if no engine can check it, or if the pool is full.
-    pub async fn authenticate(
-        &self,
-        headers: &HeaderMap,
-        slot: Option<&Slot>,
-    ) -> Result<Caller, Failure> {
+    pub async fn authenticate(&self, headers: &HeaderMap, slot: Option<&Slot>) -> Reply<Caller> {
         let authorization = headers
             .get(header::AUTHORIZATION)
             .ok_or(Refusal::Unauthorized {})?;

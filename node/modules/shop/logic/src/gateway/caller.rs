@@ -1,7 +1,7 @@
 //! The key that a call carries, and the customer that its path names.
 
 use allod_api::DeliveryJson;
-use allod_handlers::server::{Api, ApiError};
+use allod_handlers::server::{Api, ApiError, Reply};
 use allod_protocol::{
     back_office::{
         api_keys::{ApiKey, Scope, SecretHash},
@@ -15,7 +15,7 @@ use allod_protocol::{
     },
     step::command::DeliveryStatus,
 };
-use allod_runtime::failure::{Failure, NodeRefusal};
+use allod_runtime::failure::NodeRefusal;
 use axum::{extract::FromRequestParts, http::request::Parts};
 
 /// The key of a call, as it was when the call began.
@@ -63,7 +63,7 @@ impl<S: Sync> FromRequestParts<S> for Caller {
 }
 
 /// Finds the customer that has this whole id. A name or a prefix of an id finds nobody.
-pub async fn find_customer(api: &Api, id: String) -> Result<RelationshipId, Failure> {
+pub async fn find_customer(api: &Api, id: String) -> Reply<RelationshipId> {
     api.output(FindPerson(id)).await
 }
 

@@ -7,13 +7,13 @@ use allod_api::{
 use allod_handlers::server::{Api, Parameters, Reply, bad_parameter, parse_page};
 use allod_protocol::{
     back_office::{
-        api_keys::UseKey,
         feed::{ListPeople, ReadFeed, cursor_text},
         systems::ConfirmProgress,
     },
     model::{id::RelationshipId, refusal::Refusal},
 };
 use allod_runtime::system::wait_for_flag;
+use allod_shop_engine::api_keys::UseKey;
 use tokio::time::{Instant, sleep_until};
 
 use super::caller::Caller;

@@ -13,23 +13,21 @@ use std::{
 
 use allod_api::{GatewayConfirm, GatewayPassed, Operation, ReadParcel, Route};
 use allod_handlers::server::{Api, ApiError, Reply, Routes, input::BufferedBody, internal_failure};
-use allod_protocol::{
-    back_office::{
-        feed::Cursor,
-        idempotency::{CallStatus, FindCall, IdempotentCall, RemoveExpiredCalls, StoreAnswer},
-    },
-    model::limits::STEP_MAX_BYTES,
-    step::task::Rider,
-};
+use allod_protocol::{back_office::feed::Cursor, model::limits::STEP_MAX_BYTES, step::task::Rider};
 use allod_runtime::{failure::NodeRefusal, system::locked};
+use allod_shop_engine::idempotency::{
+    CallStatus, FindCall, IdempotentCall, RemoveExpiredCalls, StoreAnswer,
+};
 use axum::{
     Json,
+    body::{Body, to_bytes},
     extract::{MatchedPath, Request, State},
     http::request::Parts,
     middleware::{self, Next},
     response::{IntoResponse, Response},
 };
 use serde_json::{Map, Value};
+use tokio::time::sleep;
 
 use crate::idempotency_key;
 
@@ -44,7 +42,7 @@ const UNSTORED_ROUTES: [Route; 3] = [
 /// request, so they are taken from that and never stored.
 const ECHOED_MEMBERS: [&str; 2] = ["text", "customer"];
 /// The pause between two removals of expired calls.
-const CLEANUP_PAUSE: Duration = Duration::from_secs(600);
+const CLEANUP_PAUSE: Duration = Duration::from_mins(10);
 
 /// Marks a call that has run before, for its handler. It holds the end of the feed at that time.
 #[derive(Clone, Copy)]
@@ -127,7 +125,7 @@ async fn run_or_replay(
     mut head: Parts,
     handler: Next,
 ) -> Reply<Response> {
-    let run_handler = |head| handler.run(Request::from_parts(head, axum::body::Body::empty()));
+    let run_handler = |head| handler.run(Request::from_parts(head, Body::empty()));
     match api.output(FindCall(call)).await? {
         CallStatus::Conflict => Err(NodeRefusal::CallKeyReused {}.into()),
         CallStatus::QuotaExceeded => Err(NodeRefusal::TooManyCalls {}.into()),
@@ -165,7 +163,7 @@ async fn store_if_successful(
     }
 
     let (parts, body) = response.into_parts();
-    let body = axum::body::to_bytes(body, usize::MAX)
+    let body = to_bytes(body, usize::MAX)
         .await
         .map_err(|_| internal_failure("calls"))?;
     let stored = match replay {
@@ -209,7 +207,7 @@ fn echoed_members(answer: &mut Map<String, Value>) -> impl Iterator<Item = (&Str
 /// Removes the stored calls once they are a day old. It never returns.
 pub async fn remove_expired_forever(api: Api) {
     loop {
-        tokio::time::sleep(CLEANUP_PAUSE).await;
+        sleep(CLEANUP_PAUSE).await;
         while api.output(RemoveExpiredCalls).await == Ok(true) {}
     }
 }

@@ -9,7 +9,7 @@ use std::{
     time::{Duration, Instant},
 };
 
-use allod_api::GatewayMetrics;
+use allod_api::{GatewayMetrics, MirrorState};
 use allod_daemon::HasNode;
 use allod_handlers::server::{Api, Reply};
 use allod_protocol::{
@@ -49,7 +49,7 @@ const CACHE_AGE_MAX: Duration = Duration::from_secs(30);
 
 /// How long after its last checked call a key still reads a shard's own metrics, if nobody can
 /// check it.
-const READER_KNOWN_FOR: Duration = Duration::from_secs(3_600);
+const READER_KNOWN_FOR: Duration = Duration::from_hours(1);
 /// The most keys that are remembered for that.
 const READERS_MAX: usize = 16;
 
@@ -292,7 +292,7 @@ async fn add_system_metrics(all: &mut Metrics, api: &Api, now: Timestamp) -> Rep
     );
 
     if let Some(mirror) = mirror::last_status(api).await? {
-        let is_up = mirror.fault.is_none() && mirror.state != allod_api::MirrorState::NeedsUrl;
+        let is_up = mirror.fault.is_none() && mirror.state != MirrorState::NeedsUrl;
         all.add_gauge(
             "mirror_up",
             "0 if its database does not work, or if it waits for a review",

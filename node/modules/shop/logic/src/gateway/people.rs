@@ -4,7 +4,7 @@
 use allod_api::{
     ChangedPersonJson, GatewayGiveRecord, GatewayPassed, GatewayReadPerson, GatewaySendInvoice,
     GatewaySetCustomer, GatewayUsed, GivenJson, LapsedLoanJson, LentRecordJson, PassedJson,
-    PausedLoanJson, PersonJson, PersonState, Time, convert_all,
+    PausedLoanJson, PersonJson, PersonState, Time, convert_all, to_texts,
 };
 use allod_handlers::{
     index::customer_numbers::renumber,
@@ -15,13 +15,14 @@ use allod_handlers::{
 };
 use allod_messages::Lang;
 use allod_protocol::{
-    back_office::{api_keys::Scope, idempotency::HasChanged},
+    back_office::api_keys::Scope,
     model::{id::RelationshipId, lookup::PeerLookup, purpose::Purpose},
     operations::{checks::ListChecks, customer_list::Label},
     peer::petname::EVERYBODY,
     step::command::{self, HeldGrantView, PersonView, Usage},
 };
 use allod_runtime::failure::NodeRefusal;
+use allod_shop_engine::idempotency::HasChanged;
 use allod_text::json;
 use axum::Extension;
 
@@ -103,13 +104,13 @@ pub async fn read_person(
     let paused = view.withheld.into_iter().map(|grant| PausedLoanJson {
         grant: grant.grant,
         purpose: grant.purpose.to_string(),
-        paths: grant.selectors.iter().map(ToString::to_string).collect(),
+        paths: to_texts(&grant.selectors),
     });
 
     let lapsed = view.lapsed.into_iter().map(|grant| LapsedLoanJson {
         grant: grant.grant,
         purpose: grant.purpose.to_string(),
-        paths: grant.selectors.iter().map(ToString::to_string).collect(),
+        paths: to_texts(&grant.selectors),
         since: grant.readable_until.map(Time),
     });
 

@@ -10,12 +10,19 @@ use axum::{Router, http::Uri, middleware, routing::get};
 
 use super::{
     api_key_check::require_scope, connect, feed, idempotency, metrics, openapi, parcels, people,
-    rights, selling, threads,
+    rights, threads,
 };
 use crate::{codes, standby::forwarding};
 
 /// The one path that needs no key.
 pub const OPENAPI_PATH: &str = "/v1/openapi.json";
+
+/// What another module adds to the gateway.
+pub struct GatewayRoutes {
+    /// The scope that a key needs for them.
+    pub scope: &'static str,
+    pub routes: fn() -> Routes,
+}
 
 /// A scope with its handlers. It is also their tag in the document.
 macro_rules! scope {
@@ -25,8 +32,10 @@ macro_rules! scope {
 }
 
 /// Each scope with the routes that need it.
-fn routes_by_scope() -> [(&'static str, Routes); 12] {
-    [
+pub fn routes_by_scope<'a>(
+    added: impl IntoIterator<Item = &'a GatewayRoutes>,
+) -> Vec<(&'static str, Routes)> {
+    let mut routes = vec![
         scope!(
             "connect",
             [
@@ -46,27 +55,22 @@ fn routes_by_scope() -> [(&'static str, Routes); 12] {
         scope!("read", [parcels::read_parcel, parcels::give_back_parcel]),
         scope!("give", [people::give_record, people::send_invoice]),
         scope!("rights", [rights::list_rights, rights::put_part]),
-        scope!(
-            "offers",
-            [selling::list_received_quote_requests, selling::make_quote]
-        ),
-        scope!(
-            "offers",
-            [
-                selling::list_offers,
-                selling::publish_offer,
-                selling::show_offer,
-                selling::withdraw_offer
-            ]
-        ),
+    ];
+    routes.extend(
+        added
+            .into_iter()
+            .map(|added| (added.scope, (added.routes)())),
+    );
+    routes.extend([
         scope!("messages", [threads::list_messages, threads::send_message]),
         scope!("metrics", [metrics::metrics]),
-    ]
+    ]);
+    routes
 }
 
 /// The method and path of each of the gateway's operations.
-pub fn declared_routes() -> Vec<Route> {
-    routes_by_scope()
+pub fn declared_routes<'a>(added: impl IntoIterator<Item = &'a GatewayRoutes>) -> Vec<Route> {
+    routes_by_scope(added)
         .iter()
         .flat_map(|(_, routes)| &routes.entries)
         .map(|entry| entry.route)
@@ -75,8 +79,10 @@ pub fn declared_routes() -> Vec<Route> {
 
 /// Builds the router for all of the gateway's operations and their OpenAPI document.
 pub fn build_router(api: Api) -> Router {
-    let guarded = routes_by_scope().map(|(scope, routes)| add_layers(routes, scope, &api));
-    let Routes { router, entries } = Routes::from(guarded);
+    let Routes { router, entries } = routes_by_scope(api.contributions())
+        .into_iter()
+        .map(|(scope, routes)| add_layers(routes, scope, &api))
+        .fold(Routes::default(), Routes::merge);
     let document = axum::body::Bytes::from(openapi::build_gateway_document(&entries).to_string());
     let serve_document = move || async move { ([("content-type", "application/json")], document) };
 
@@ -112,66 +118,4 @@ async fn reject_unknown_method(uri: Uri) -> ApiError {
         path: path_excerpt(&uri),
     }
     .into()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn the_document_lists_the_words_of_each_state_and_the_members_of_each_body() {
-        let entries = Vec::from_iter(
-            routes_by_scope()
-                .into_iter()
-                .flat_map(|(_, routes)| routes.entries),
-        );
-        let document = openapi::build_gateway_document(&entries);
-        let mut states = 0;
-        let resolved = |schema: &'_ serde_json::Value| match schema["$ref"].as_str() {
-            Some(path) => document.pointer(&path[1..]).unwrap().clone(),
-            None => schema.clone(),
-        };
-        for (name, schema) in document["components"]["schemas"].as_object().unwrap() {
-            for state in ["state", "stage"]
-                .iter()
-                .filter_map(|member| schema["properties"].get(member))
-            {
-                assert!(state["x-extensible-enum"].is_array(), "{name}");
-                states += 1;
-            }
-        }
-        assert!(states > 5);
-
-        for (path, methods) in document["paths"].as_object().unwrap() {
-            for body in methods
-                .as_object()
-                .unwrap()
-                .values()
-                .filter_map(|operation| operation.get("requestBody"))
-            {
-                assert!(
-                    resolved(&body["content"]["application/json"]["schema"])["properties"]
-                        .is_object(),
-                    "{path}"
-                );
-            }
-        }
-
-        let offer = document["components"]["schemas"]["OfferFile"]["properties"]
-            .as_object()
-            .unwrap();
-        assert_eq!(offer.len(), allod_finance::offer::MEMBERS.len());
-        assert!(
-            allod_finance::offer::MEMBERS
-                .iter()
-                .all(|member| offer.contains_key(*member))
-        );
-    }
-
-    #[test]
-    fn each_operation_is_stable() {
-        for route in declared_routes() {
-            assert!(route.is_stable, "{} {}", route.method, route.path);
-        }
-    }
 }

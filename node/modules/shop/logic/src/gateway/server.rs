@@ -9,14 +9,12 @@ use std::{sync::Arc, time::Duration};
 use allod_api::{GatewayMetrics, KeyJson, Operation};
 use allod_daemon::{
     HasNode,
-    server::{
-        socket,
-        socket::{ACCEPT_PAUSE, ClientLimits},
-    },
+    server::socket::{self, ClientLimits},
 };
 use allod_handlers::server::Api;
 use allod_protocol::model::refusal::{Code, Refusal};
 use allod_runtime::{
+    computer::server::{ACCEPT_PAUSE, serve_connection},
     failure::Failure,
     limits::SHUTDOWN_TIMEOUT,
     log_limiter::LogLimiter,
@@ -34,7 +32,7 @@ use tokio::{
     io::{AsyncRead, AsyncWrite},
     sync::Notify,
     task::{JoinHandle, JoinSet},
-    time::timeout,
+    time::{sleep, timeout},
 };
 
 use super::api_key_check::ApiKeyCheck;
@@ -75,7 +73,7 @@ pub async fn serve(listener: Listener, api: Api) {
         ..ClientLimits::default()
     };
     tasks.push(tokio::spawn(remove_expired_forever(api.clone())));
-    let log = AccessLog::new(router::declared_routes(), api.state());
+    let log = AccessLog::new(router::declared_routes(api.contributions()), api.state());
 
     let server = Arc::new(Server {
         keys: ApiKeyCheck::new(api.clone()),
@@ -100,7 +98,7 @@ pub async fn serve(listener: Listener, api: Api) {
                 }
                 Err(error) => {
                     log_accept_error(&error, &mut accept_errors);
-                    tokio::time::sleep(ACCEPT_PAUSE).await;
+                    sleep(ACCEPT_PAUSE).await;
                 }
             },
         }
@@ -176,13 +174,9 @@ impl Server {
                 None => Either::Right(Arc::clone(self).answer(request, Arc::clone(slot))),
             }
         };
-        let between_calls = ClientLimits {
-            deadline: IDLE_MAX,
-            ..self.client_limits
-        };
 
         tokio::select! {
-            () = socket::serve_connection(stream, between_calls, self.api.stopping(), answer) => {}
+            () = serve_connection(stream, IDLE_MAX, wait_for_flag(self.api.stopping()), answer) => {}
             Err(_) = timeout(self.client_limits.deadline, called.notified()) => {}
         }
     }

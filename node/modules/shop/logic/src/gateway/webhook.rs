@@ -17,6 +17,7 @@ use std::{
 };
 
 use allod_daemon::Node;
+use allod_handlers::server::Reply;
 use allod_protocol::{
     back_office::{
         feed::Cursor,
@@ -27,7 +28,7 @@ use allod_protocol::{
 };
 use allod_runtime::{
     computer::HttpClient,
-    failure::{Failure, NodeRefusal},
+    failure::NodeRefusal,
     http_client::{self, HttpCall, Reach, Route, WebError},
     system::locked,
 };
@@ -377,10 +378,7 @@ pub async fn deliver_forever(
 
 /// Lists the webhooks that have news, whether or not they were notified of it already.
 /// `last_quote_request` is 0 until a quote request has arrived.
-async fn list_due(
-    node: &Node,
-    last_quote_request: u64,
-) -> Result<Vec<(WebhookTarget, News)>, Failure> {
+async fn list_due(node: &Node, last_quote_request: u64) -> Reply<Vec<(WebhookTarget, News)>> {
     let mut pending = Vec::new();
     let (feed_end, behind) = node.engine.output(ListDueWebhooks).await?;
     for target in behind {
@@ -488,7 +486,7 @@ fn sign_notification(
     Some(signatures.join(" "))
 }
 
-fn random_bytes<const N: usize>() -> [u8; N] {
+pub fn random_bytes<const N: usize>() -> [u8; N] {
     let mut bytes = [0; N];
     allod_platform::rng().fill_bytes(&mut bytes);
     bytes

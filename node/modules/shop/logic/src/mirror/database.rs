@@ -11,7 +11,7 @@
 use std::{sync::Arc, time::Duration};
 
 use allod_daemon::Node;
-use allod_protocol::back_office::mirror::DatabaseUrl;
+use allod_protocol::model::database::DatabaseUrl;
 use allod_store::postgres::{Connection, DatabaseTarget, Fault, Shard, Warnings};
 use itertools::Itertools;
 use tokio::time::timeout;

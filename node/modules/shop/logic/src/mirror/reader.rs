@@ -7,12 +7,12 @@
 use std::collections::VecDeque;
 
 use allod_daemon::Node;
+use allod_handlers::server::Reply;
 use allod_protocol::{
     back_office::feed::{Cursor, ListChanged},
     model::{codec::Coded, id::RelationshipId},
     step::command::{PersonView, ReadPeople, Usage},
 };
-use allod_runtime::failure::Failure;
 
 /// A batch ends with the step that takes it to one of these sizes.
 const BATCH_BYTES: usize = 2 << 20;
@@ -56,7 +56,7 @@ impl<'a> FeedReader<'a> {
 
     /// The next people who changed, each with what they lend now. At the end of the feed the batch
     /// is empty.
-    pub(super) async fn next_batch(&mut self) -> Result<Batch, Failure> {
+    pub(super) async fn next_batch(&mut self) -> Reply<Batch> {
         if self.unread.is_empty() {
             self.list_stretch().await?;
         }
@@ -82,7 +82,7 @@ impl<'a> FeedReader<'a> {
     }
 
     /// Lists the next stretch of the feed, and sorts its people by id.
-    async fn list_stretch(&mut self) -> Result<(), Failure> {
+    async fn list_stretch(&mut self) -> Reply<()> {
         let mut people = Vec::new();
         let mut after = self.cursor;
         let mut is_last = false;
@@ -114,7 +114,7 @@ impl<'a> FeedReader<'a> {
 pub(super) async fn read_first_people(
     node: &Node,
     people: Vec<RelationshipId>,
-) -> Result<Vec<PersonView>, Failure> {
+) -> Reply<Vec<PersonView>> {
     node.engine
         .output(ReadPeople {
             people,

@@ -2,7 +2,7 @@
 
 use allod_api::{MirrorJson, MirrorRemovedJson, MirrorState, RemoveMirror, SetMirror, ShowMirror};
 use allod_handlers::server::{Api, Reply, Routes};
-use allod_protocol::{back_office::mirror::DatabaseUrl, model::refusal::Refusal};
+use allod_protocol::model::{database::DatabaseUrl, refusal::Refusal};
 use allod_runtime::doctor::Check;
 
 use super::database::OldCopies;

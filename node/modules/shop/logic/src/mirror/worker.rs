@@ -22,13 +22,13 @@ use std::{
 
 use allod_daemon::Node;
 use allod_protocol::{
-    back_office::{
-        mirror::{ConfirmMirrored, FilterUnlisted, Progress, ReadMirror, RefillMirror},
-        systems::EXCEPTIONS_MAX,
-    },
+    back_office::systems::EXCEPTIONS_MAX,
     model::{backoff::Backoff, id::RelationshipId, refusal::Code},
 };
 use allod_runtime::{failure::Failure, log_limiter::LogLimiter, system::run_until_flag};
+use allod_shop_engine::mirror::{
+    ConfirmMirrored, FilterUnlisted, Progress, ReadMirror, RefillMirror,
+};
 use allod_store::postgres::{DatabaseTarget, Fault};
 use futures::FutureExt;
 use tokio::{

@@ -8,7 +8,7 @@ use std::{path::Path, time::Duration};
 
 use allod_api::{StaffCertificateJson, Time};
 use allod_crypto::sha256;
-use allod_handlers::server::internal_failure;
+use allod_handlers::server::{Reply, internal_failure};
 use allod_platform::home::replace_file;
 use allod_protocol::model::time::Timestamp;
 use allod_runtime::failure::Failure;
@@ -26,7 +26,7 @@ const DAY: Duration = Duration::from_secs(86_400);
 const VALIDITY_DAYS: u32 = 820;
 
 /// Writes a new certificate for this host into the home, and returns its authority.
-pub fn create(home: &Path, host: &str, now: Timestamp) -> Result<StaffCertificateJson, Failure> {
+pub fn create(home: &Path, host: &str, now: Timestamp) -> Reply<StaffCertificateJson> {
     // A tablet's clock may be behind.
     let from = now.before(DAY);
     let until = now.after(DAY * VALIDITY_DAYS);

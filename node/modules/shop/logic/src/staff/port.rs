@@ -16,19 +16,20 @@ use allod_api::{
     CloseStaffPage, OpenStaffPage, ShowStaffPage, StaffCertificateJson, StaffPageJson,
 };
 use allod_client::staff::{CallerAddress, Progress, Stage};
-use allod_daemon::server::socket::{self, ACCEPT_PAUSE, ClientLimits};
+use allod_daemon::server::socket::ClientLimits;
 use allod_data_folder::config::GatewaySettings;
 use allod_handlers::server::{Api, Reply, Routes};
 use allod_platform::home::replace_file;
-use allod_protocol::{
-    back_office::staff::{ProxySecret, SetProxySecret},
-    model::refusal::Refusal,
-};
+use allod_protocol::{back_office::staff::ProxySecret, model::refusal::Refusal};
 use allod_runtime::{
-    computer::proxy,
+    computer::{
+        proxy,
+        server::{self, ACCEPT_PAUSE},
+    },
     failure::{Failure, NodeRefusal},
-    system::run_until_flag,
+    system::{run_until_flag, wait_for_flag},
 };
+use allod_shop_engine::logins::SetProxySecret;
 use axum::{Router, body::Body, http::Request};
 use data_encoding::HEXLOWER;
 use hyper::body::{Body as _, Incoming};
@@ -312,8 +313,7 @@ async fn open_staff_page(api: Api, request: OpenStaffPage) -> Reply<StaffPageJso
     }
 
     // A locked node refuses here, before anything is changed.
-    api.run(allod_protocol::back_office::staff::ListLogins)
-        .await?;
+    api.run(allod_shop_engine::logins::ListLogins).await?;
     api.run_to_completion(|api| async move {
         let port = api.state::<StaffPort>();
         let mut state = port.state.lock().await;
@@ -392,7 +392,13 @@ async fn serve_connection(
 
     let served = async {
         if let Ok(Ok(stream)) = timeout(client_limits.deadline, accepted.handshake()).await {
-            socket::serve_connection(stream, client_limits, api.stopping(), answer).await;
+            server::serve_connection(
+                stream,
+                client_limits.deadline,
+                wait_for_flag(api.stopping()),
+                answer,
+            )
+            .await;
         }
     };
     tokio::select! {

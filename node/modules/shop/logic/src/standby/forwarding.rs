@@ -6,11 +6,8 @@ use std::sync::Arc;
 
 use allod_client::ANSWER_DEADLINE;
 use allod_daemon::HasNode;
-use allod_handlers::server::{Api, Routes, input::BufferedBody};
-use allod_runtime::{
-    failure::Failure,
-    lease::{Lease, responses::run_under_lease},
-};
+use allod_handlers::server::{Api, Reply, Routes, input::BufferedBody};
+use allod_runtime::lease::{Lease, responses::run_under_lease};
 use axum::{
     body::{Body, Bytes},
     extract::{Request, State},
@@ -54,7 +51,7 @@ async fn answer_or_forward(
 
 /// Sends the call to the writer, with no other headers than its key and its `Idempotency-Key`. A
 /// writer that takes too long may still carry it out.
-async fn forward(writer: &Arc<WriterClient>, request: Request) -> Result<Response, Failure> {
+async fn forward(writer: &Arc<WriterClient>, request: Request) -> Reply<Response> {
     let (mut head, _) = request.into_parts();
     let body = head.extensions.remove::<BufferedBody>();
     let mut request = Request::new(Body::from(body.map(Bytes::from_owner).unwrap_or_default()));

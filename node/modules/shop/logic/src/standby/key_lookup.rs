@@ -3,11 +3,11 @@
 use std::{sync::Arc, time::Duration};
 
 use allod_api::KeyJson;
+use allod_handlers::server::Reply;
 use allod_protocol::{
     back_office::api_keys::{ApiKey, KeyId},
     model::refusal::Refusal,
 };
-use allod_runtime::failure::Failure;
 use axum::{
     body::Body,
     http::{HeaderValue, Request, StatusCode, Uri, header::AUTHORIZATION},
@@ -25,10 +25,7 @@ const LOOKUP_TIMEOUT: Duration = Duration::from_secs(15);
 const ANSWER_MAX_BYTES: usize = 1024 * 1024;
 
 /// The key that this header holds, according to the writer.
-pub async fn look_up(
-    writer: &Arc<WriterClient>,
-    authorization: &HeaderValue,
-) -> Result<ApiKey, Failure> {
+pub async fn look_up(writer: &Arc<WriterClient>, authorization: &HeaderValue) -> Reply<ApiKey> {
     match timeout(LOOKUP_TIMEOUT, ask_writer(writer, authorization)).await {
         Ok(Ok(Some(key))) => Ok(key),
         Ok(Ok(None)) => Err(Refusal::Unauthorized {}.into()),

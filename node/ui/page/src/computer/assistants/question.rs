@@ -5,7 +5,6 @@
 use std::time::Duration;
 
 use allod_api::{AnswerAsk, AskDetailJson, AskJson, ShowAsk, Text, Url, to_texts};
-use allod_messages::fields::selector_label;
 use allod_protocol::{
     model::{
         limits::{AGENT_GRANT_DURATION, AGENT_GRANT_DURATION_MAX},
@@ -18,13 +17,13 @@ use maud::{Html, html};
 
 use super::shared_markup::{self, clock_text, goes_to, may_keep, mistake_text, passphrase_field};
 use crate::{
-    asks::purpose_fact,
-    framework::{Choice, FormData, PageContext, PageResult, bdi, marked, parts::*, redirect},
+    asks::{loan_form::with_sensitive_tag, purpose_fact},
+    framework::{Choice, FormData, PageContext, PageResult, marked, parts::*, redirect},
 };
 
 /// For how long the assistant asks.
 fn asked_duration(detail: &AskDetailJson) -> Duration {
-    Duration::from_secs(60 * detail.agent.as_ref().map_or(0, |agent| agent.minutes))
+    Duration::from_mins(detail.agent.as_ref().map_or(0, |agent| agent.minutes))
 }
 
 fn runs_at(detail: &AskDetailJson) -> &str {
@@ -88,10 +87,10 @@ fn render_details(detail: &AskDetailJson, sent: Option<&FormData>) -> Html {
             legend.unseen { (say("page-ask-details")) }
             @for (place, asked) in detail.ask.selectors.iter().enumerate() {
                 @let path = asked.selector.as_str();
-                @let label = bdi(&selector_label(&locale(), path));
+                @let label = selector_name(path);
                 @if let Some(value) = value_at(detail, path) {
                     @let is_ticked = sent.map_or(!asked.delicate, |sent| sent.values("lend").contains(&path));
-                    @let label = html! { (label) @if asked.delicate { " " (tag(Tone::Plain, "page-ask-sensitive")) } };
+                    @let label = with_sensitive_tag(label, asked.delicate);
                     (Choice::checkbox("lend", &format!("thing{place}"), path)
                         .checked(is_ticked)
                         .detail(label, marked(value)))
@@ -109,7 +108,7 @@ fn render_durations(detail: &AskDetailJson) -> Html {
         .agent
         .as_ref()
         .map_or(0, |agent| agent.default_minutes);
-    let until = locale().time_of_day(time_text::now().after(Duration::from_secs(60 * minutes)));
+    let until = locale().time_of_day(time_text::now().after(Duration::from_mins(minutes)));
     let short = msg!("agent-hour", minutes, until);
     let longer_id = if asked_duration(detail) > AGENT_GRANT_DURATION {
         "agent-as-asked"
@@ -140,7 +139,7 @@ fn confirm_longer_screen(
     let title = msg!("agent-longer-ask", peer, until = clock_text(end));
     let values = facts(html! {
         @for path in sent.values("lend") {
-            (fact(bdi(&selector_label(&locale(), path)), marked_value(&value_at(detail, path).unwrap_or_default())))
+            (fact(selector_name(path), marked_value(&value_at(detail, path).unwrap_or_default())))
         }
     });
 

@@ -46,10 +46,10 @@ pub async fn ask_file(context: PageContext) -> Response {
     let content = html! {
         (heading("page-restore-title", "page-restore-file-how"))
         (context.said_first())
-        form.stack method="post" enctype="multipart/form-data" action=(context.form_action(RESTORE)) data-still {
+        (context.upload_form(RESTORE, html! {
             div.fields { (labelled_control("file", &say("page-restore-file"), file)) }
             (submit_or("page-go-on", "/first", "page-first-back"))
-        }
+        }))
         p { (link_to(RELAY, "page-restore-at-relay")) }
     };
     screen("page-restore-title", &content)
@@ -129,7 +129,7 @@ fn relay_screen(context: &PageContext, form: &SheetForm) -> Response {
     let content = html! {
         (headline("page-restore-title"))
         (context.said_first())
-        form.stack method="post" enctype="multipart/form-data" action=(context.form_action(RELAY)) data-still {
+        (context.upload_form(RELAY, html! {
             div.fields {
                 (Field::text("relay", "page-restore-relay", form.fields.value("relay")))
                 (form.render_text("page-words-word"))
@@ -137,7 +137,7 @@ fn relay_screen(context: &PageContext, form: &SheetForm) -> Response {
             (card(fold("page-restore-sheet", sheet_file_field())))
             (passphrase_fields(&form.fields))
             (submit_or("page-restore-do", RESTORE, "page-first-back"))
-        }
+        }))
     };
     screen("page-restore-title", &content)
 }

@@ -4,7 +4,8 @@ use allod_messages::HtmlExt;
 use allod_protocol::model::sorting::CompactSort;
 use maud::{Html, Output, ToHtml, html};
 
-use super::{Icon, Phrase, Tone, icon_badge, link_to, tag};
+use super::{Icon, Phrase, Tone, icon_badge, link_to, nav_link, say_text, tag};
+use crate::framework::help::Topic;
 
 /// A framed section. A line divides each of its parts from the next. It renders as nothing while it
 /// has no part.
@@ -143,9 +144,9 @@ pub fn tabs(
     links: impl IntoIterator<Item = (impl AsRef<str>, impl Phrase)>,
 ) -> Html {
     html! {
-        nav.local aria-label=(super::say_text(label)) {
+        nav.local aria-label=(say_text(label)) {
             @for (path, text) in links {
-                (super::nav_link(&path, path.as_ref() == current_path, text.markup()))
+                (nav_link(&path, path.as_ref() == current_path, text.markup()))
             }
         }
     }
@@ -243,6 +244,11 @@ pub fn decision(line: impl Phrase, no: Html, yes: Html) -> Html {
 }
 
 /// A link to a topic of the help page.
-pub fn help_link(topic: crate::framework::help::Topic) -> Html {
+pub fn help_link(topic: Topic) -> Html {
     link_to(topic.path(), topic.title_id())
+}
+
+/// A fold around a form, which is a part of the card by itself.
+pub fn form_fold(summary: impl Phrase, is_open: bool, form: Html) -> Html {
+    html! { details.fold open[is_open] { summary { (summary.markup()) } (form) } }
 }

@@ -3,7 +3,7 @@
 use allod_messages::HtmlExt;
 use maud::{Html, Output, ToHtml, html};
 
-use super::{Menu, Phrase};
+use super::{Icon, Menu, Phrase, Tone, icon_badge};
 
 /// A screen's title, with at most one line and a few actions. The title is a noun, or the question
 /// of a decision.
@@ -28,6 +28,11 @@ impl PageHeader {
     /// Sets the badge before the title.
     pub fn badge(self, badge: Html) -> Self {
         Self { badge, ..self }
+    }
+
+    /// Sets a badge that shows `icon` in the plain tone.
+    pub fn icon(self, icon: Icon) -> Self {
+        self.badge(icon_badge(Tone::Plain, icon))
     }
 
     /// Sets the line below the title, which may be or hold a tag.

@@ -3,7 +3,7 @@
 use allod_messages::HtmlExt;
 use maud::{Html, Output, ToHtml, html};
 
-use super::{Menu, Phrase, Tone, tag};
+use super::{Icon, Menu, Phrase, Tone, icon_badge, tag, with_screen_reader_text};
 
 /// A row of a list. [`rows`] puts several together.
 #[must_use]
@@ -38,6 +38,11 @@ impl Row {
     /// Sets the badge at the row's start.
     pub fn badge(self, badge: Html) -> Self {
         Self { badge, ..self }
+    }
+
+    /// Sets a badge that shows `icon` in the plain tone.
+    pub fn icon(self, icon: Icon) -> Self {
+        self.badge(icon_badge(Tone::Plain, icon))
     }
 
     /// Adds a small line below the name. Empty markup adds nothing.
@@ -98,10 +103,10 @@ pub fn rows(rows: impl IntoIterator<Item = impl ToHtml>) -> Html {
 
 /// A row's action that opens a screen. A screen reader also says `subject`, the row's name.
 pub fn row_link(path: impl AsRef<str>, text: impl Phrase, subject: impl ToHtml) -> Html {
-    html! { a.button.quiet href=(path.as_ref()) { (super::with_screen_reader_text(text, subject)) } }
+    html! { a.button.quiet href=(path.as_ref()) { (with_screen_reader_text(text, subject)) } }
 }
 
 /// A row's action that sends its form. A screen reader also says `subject`, the row's name.
 pub fn row_button(text: impl Phrase, subject: impl ToHtml) -> Html {
-    html! { button.quiet { (super::with_screen_reader_text(text, subject)) } }
+    html! { button.quiet { (with_screen_reader_text(text, subject)) } }
 }

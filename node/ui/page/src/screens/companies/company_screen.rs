@@ -18,7 +18,7 @@ use crate::{
     age_checks, asks, breaches, devices, domain,
     framework::{
         LINES_PER_PAGE, PageContext, PageError, PageResult, ReplaceableScreen, Tab, as_strs, bdi,
-        company_path, history, not_found_screen, parts::*,
+        company_path, history, module::CompanySections, not_found_screen, parts::*,
     },
     grants, orders, pairing, recipients,
     rights::{self, new_request::request_path},
@@ -54,11 +54,10 @@ pub(super) async fn company_screen(context: PageContext, name: String) -> PageRe
 
 async fn show_company(context: &PageContext, peer: &PeerJson) -> PageResult {
     let name = &peer.peer;
-    let added = context
-        .page
-        .features()
-        .company_sections(context, peer)
-        .await?;
+    let mut added = CompanySections::default();
+    for module in context.page.modules() {
+        module.add_to_company(context, peer, &mut added).await?;
+    }
     let totals = context.call(ShowUseTotals::new(name)).await?;
     let overview = context.load_overview().await?;
     let open_asks = overview

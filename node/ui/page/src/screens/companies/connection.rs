@@ -10,7 +10,7 @@ use crate::{
         customer_names::petname_text, history::render_marks, parts::*, redirect,
     },
     peers::{self, Place, claims, undelivered_revocations},
-    recipients, relays,
+    recipients, relays, resume,
 };
 
 /// Renders the one notice with all that is wrong with a connection. It is empty for an ordinary
@@ -19,7 +19,7 @@ pub(super) async fn render_notice(
     context: &PageContext,
     peer: &PeerJson,
 ) -> Result<Html, PageError> {
-    let state = if !crate::resume::is_unreached(context, peer).await? {
+    let state = if !resume::is_unreached(context, peer).await? {
         state_notice(context, peer)
     } else if !peer.doubts.is_empty() {
         // It has answered, and the notice of its doubt says what her loans wait for.
@@ -151,22 +151,16 @@ pub(super) async fn disconnect_sheet(context: PageContext, name: String) -> Page
         let row = Row::plain(title)
             .below(details)
             .line(say_about("page-end-deletes", &name));
-        consequences.push(row.badge(icon_badge(Tone::Plain, Icon::TakeBack)));
+        consequences.push(row.icon(Icon::TakeBack));
     }
     consequences.extend([
-        Row::plain(say_about("page-end-silence", &name))
-            .badge(icon_badge(Tone::Plain, Icon::Message)),
-        Row::plain(say_about("page-end-lent-you", &name))
-            .badge(icon_badge(Tone::Plain, Icon::Trash)),
+        Row::plain(say_about("page-end-silence", &name)).icon(Icon::Message),
+        Row::plain(say_about("page-end-lent-you", &name)).icon(Icon::Trash),
     ]);
     consequences.extend(context.cancelled_move_row().await?);
 
     let here = company_path(&name);
-    let buttons = decision(
-        "page-end-what",
-        secondary_button_to(&here, "page-not-now"),
-        main_button("page-end-link"),
-    );
+    let buttons = confirm_or_leave("page-end-what", "page-end-link", &here);
     context
         .sheet(msg!("page-end-title", peer = &name))
         .show(html! {

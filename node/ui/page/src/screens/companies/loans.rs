@@ -20,7 +20,7 @@ use maud::{Html, html};
 use crate::{
     framework::{
         Holding, OpenGrants, PageContext, PageError, address::incomplete_tag, bdi, company_path,
-        lapse, list_own_details, parts::*, revoke_path, selector_covers, timestamp_of,
+        lapse, list_own_details, parts::*, revoke_path, selector_covers,
     },
     grants::values_under,
     screens::addresses,
@@ -182,7 +182,7 @@ fn with_address_links(mut row: Row, lent: &OpenGrants) -> Row {
             row.line(link_to(path, "address-other"))
         } else {
             let purpose = fields::purpose(&locale(), &loan.purpose);
-            let until = locale().until(timestamp_of(&loan.until));
+            let until = say_until(&loan.until);
             row.line(link_to(path, msg!("address-other-for", purpose, until)))
         };
     }

@@ -1,7 +1,7 @@
 //! The uses that a company has reported, by month and by purpose.
 
 use allod_api::{UseMonthJson, UseTallyJson, UseTotalsJson};
-use allod_messages::{fields::selector_label, letter_format, purpose_id};
+use allod_messages::{letter_format, purpose_id};
 use maud::{Html, html};
 
 use crate::framework::{bdi, parts::*};
@@ -62,7 +62,7 @@ fn monthly_chart(months: &[UseMonthJson]) -> Html {
 fn tally_table(tallies: &[UseTallyJson]) -> Table {
     let line = |tally: &UseTallyJson| {
         let purpose = locale().find(&purpose_id(&tally.purpose));
-        TableLine::new(bdi(&selector_label(&locale(), &tally.path)))
+        TableLine::new(selector_name(&tally.path))
             .line(tally.reason.as_deref().map(quoted).unwrap_or_default())
             .cell(bdi(purpose.as_deref().unwrap_or(&tally.purpose)))
             .number(tally.count)

@@ -1,5 +1,7 @@
+use allod_text::names::key;
+
 use super::{Country::*, *};
-use crate::payee::{category, key};
+use crate::payee::category;
 
 fn found(name: &str, country: Option<Country>) -> String {
     find(name, country).map_or_else(String::new, |brand| {

@@ -7,13 +7,13 @@
 //! A credit note whose amount could not be read keeps its bill in doubt until the person enters it.
 
 use allod_api::{BillState, DocumentJson};
+use allod_bills::{
+    debts::{asked_by, comparison::may_carry_over, is_follow_up},
+    document::{Document, DocumentOrigin},
+};
 
 use super::ListedDocument;
-use crate::bills::{
-    debts::{asked_by, is_follow_up, may_carry_over},
-    document::{Document, DocumentOrigin},
-    views::summarize_document,
-};
+use crate::bills::views::summarize_document;
 
 /// The most documents that a bill names as its possible parts. Anybody can send more.
 const PARTS_MAX: usize = 3;

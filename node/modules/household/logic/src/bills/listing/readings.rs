@@ -10,6 +10,11 @@ use std::collections::HashSet;
 use allod_api::{
     BillState, OpenValue, ReadingJson, SenderKind, Standing, Subtype, invoice::format_with_cents,
 };
+use allod_bills::{
+    debts::Debt,
+    document::{BILL, CREDIT_NOTE, Confirmations, Document, OTHER, OtherDays},
+    payment_matching::ledger::Ledger,
+};
 use allod_handlers::server::{Api, Reply};
 use allod_text::{
     address::currency_of,
@@ -20,11 +25,6 @@ use itertools::Itertools;
 use rust_decimal::Decimal;
 
 use super::ListedDocument;
-use crate::bills::{
-    debts::Debt,
-    document::{BILL, CREDIT_NOTE, Confirmations, Document, OTHER, OtherDays},
-    payment_matching::Ledger,
-};
 use crate::companies::sender_answers::digest;
 
 /// What the person can confirm for a sender. Each is a key of [`Confirmations`] with that sender.

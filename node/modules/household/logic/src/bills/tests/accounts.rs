@@ -1,16 +1,15 @@
 //! Changed accounts and sudden demands for a transfer, and the genuine bills that look like them.
 
 use allod_api::{BillWarning::*, DocumentJson, Subtype};
+use allod_bills::{
+    debts::{group_into_debts, grouping::Joins},
+    document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, KnownCompany},
+    transaction::{PaymentHistory, Transaction},
+};
 use allod_text::account::compact_reference;
 
 use super::{COMPANY, HIS, OURS, account, answered, bill, confirming, debit, paying, warnings};
-use crate::bills::{
-    debts::{Joins, group_into_debts},
-    document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, KnownCompany},
-    fraud_warnings::assess_debts,
-    payment_history::PaymentHistory,
-    transaction::Transaction,
-};
+use crate::bills::fraud_warnings::assess_debts;
 
 const ROOFER: &str = "Sort code 60-16-13 / 31926819";
 

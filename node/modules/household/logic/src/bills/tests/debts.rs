@@ -1,10 +1,10 @@
 //! The documents and the payments of one debt.
 
 use allod_api::Subtype;
+use allod_bills::{debts::suggestions::suggest_joins, document::CREDIT_NOTE};
 use rust_decimal::Decimal;
 
 use super::*;
-use crate::bills::{debts::suggest_joins, document::CREDIT_NOTE};
 
 const SENDER: &str = "ondelle.fr";
 
@@ -340,7 +340,7 @@ fn a_payment_under_another_name_is_offered_for_a_new_company_and_vouches_for_not
 
 #[test]
 fn a_shops_invoice_never_replaces_one_with_a_similar_number() {
-    use crate::bills::{debts, document};
+    use allod_bills::document;
 
     let invoice = |number: &str, total: i64| document::Document {
         id: number.to_owned(),
@@ -351,7 +351,11 @@ fn a_shops_invoice_never_replaces_one_with_a_similar_number() {
         ..document::Document::default()
     };
     let count = |later| {
-        debts::group_into_debts(vec![invoice("F-1", 500), later], &debts::Joins::default()).len()
+        allod_bills::debts::group_into_debts(
+            vec![invoice("F-1", 500), later],
+            &allod_bills::debts::grouping::Joins::default(),
+        )
+        .len()
     };
     assert_eq!(count(invoice("f-1", 5)), 2);
 

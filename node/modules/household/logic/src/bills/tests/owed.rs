@@ -4,19 +4,21 @@ mod instalments;
 mod questions;
 
 use allod_api::{BillState, BillWarning, DocumentJson, OwedSumJson, Standing, Subtype};
+use allod_bills::{
+    debts::{group_into_debts, grouping::Joins, suggestions::suggest_joins},
+    document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, OTHER},
+    transaction::Transaction,
+};
 use allod_text::row::{Cell, Row};
 
 use super::{COMPANY, HIS, OURS, bill, day, debit, paying};
 use crate::bills::{
     contract_document::{ContractDocument, ContractDocumentKind},
-    debts::{Joins, group_into_debts, suggest_joins},
-    document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, OTHER},
     earlier_answers::EarlierAnswers,
     fraud_warnings::assess_debts,
     listing::{ListedDocument, Listing, describe_all, doubts},
     owed::{sum_to_pay, sum_up},
     senders::unpaid_after_yes,
-    transaction::Transaction,
     views::{StateContext, summarize_document},
 };
 

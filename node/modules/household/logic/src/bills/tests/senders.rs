@@ -4,20 +4,22 @@ use allod_api::{
     BillWarning::{AccountChanged, Imitation, UnconfirmedSender},
     DocumentJson, Standing, Subtype,
 };
+use allod_bills::{
+    debts::{group_into_debts, grouping::Joins},
+    document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, OTHER, sender::SenderAnswer},
+    transaction::PaymentHistory,
+};
 
 use super::{HIS, OURS, account, bill};
 use crate::{
     bills::{
-        debts::{Joins, group_into_debts},
-        document::{CREDIT_NOTE, Confirmations, Document, DocumentOrigin, OTHER},
         fraud_warnings::assess_debts,
         identity::{accepted_key, identify},
-        payment_history::PaymentHistory,
         views::describe_document,
     },
     companies::{
         register::Register,
-        sender_answers::{SenderAnswer, SenderAnswers, digest},
+        sender_answers::{SenderAnswers, digest},
     },
 };
 

@@ -8,9 +8,12 @@ use std::collections::HashMap;
 use allod_api::{ID_PREFIX, Means, PriceSource};
 use allod_finance::{
     Books, Payment,
-    contracts::{Contract, Rhythm, is_within_percent},
+    contracts::{Contract, is_within_percent},
 };
-use allod_text::time_text::{add_days, days_between};
+use allod_text::{
+    rhythm::Rhythm,
+    time_text::{add_days, days_between},
+};
 use itertools::Itertools;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

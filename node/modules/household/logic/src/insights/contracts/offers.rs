@@ -6,11 +6,19 @@
 use allod_api::{Means, PriceSource, SwitchStage, addressee_id};
 use allod_finance::{
     Books, Payment,
-    contracts::{Contract, MISSED_DAYS, Rhythm},
+    contracts::{Contract, MISSED_DAYS},
     corrections::parse_category,
-    payee::{self, category::OTHER},
+    payee::category::OTHER,
 };
+use allod_handlers::{
+    relays,
+    server::{Api, Reply},
+};
+use allod_protocol::{model::relay::Category, step::command};
+use allod_runtime::system::BoxFuture;
 use allod_text::{
+    names,
+    rhythm::Rhythm,
     sender_names::{first_label, name_key},
     time_text::days_between,
 };
@@ -19,12 +27,17 @@ use jiff::civil::Date;
 use rust_decimal::Decimal;
 
 use super::record::{Choice, Record, is_denied};
-use crate::buying::switches::{ChosenOffer, FIRST_PAYMENT_DAYS};
+use crate::companies::peer_cache;
 
 /// An old contract that is paid more than this many days after the new one began has not ended.
 const FINAL_BILL_DAYS: i64 = 45;
 /// Two payments that are further apart than this show a slower rhythm than the offer's.
 const MONTH_DAYS_MAX: i64 = 45;
+
+/// How another module loads the chosen offers, the oldest first.
+pub struct ChosenOffers(
+    pub for<'a> fn(&'a Api, &'a Books) -> BoxFuture<'a, Reply<Vec<ChosenOffer>>>,
+);
 
 /// Applies a chosen offer. `records` begin with the contracts of the books, in their order.
 pub fn apply_offer(records: &mut Vec<Record>, books: &Books, offer: &ChosenOffer) {
@@ -65,7 +78,7 @@ fn is_named_like_seller(payee: &str, offer: &ChosenOffer) -> bool {
             !start.is_empty() && letters == start
         })
     };
-    begins_with(&payee::key(payee), seller) || begins_with(&payee::key(seller), payee)
+    begins_with(&names::key(payee), seller) || begins_with(&names::key(seller), payee)
 }
 
 /// Applies an offer of the company that the person pays already, whose contract goes on.
@@ -270,7 +283,7 @@ fn build_unpaid(
         (None, None) => (Decimal::ZERO, &offer.currency, PriceSource::Unknown),
     };
     let mut record = Record::assumed(Contract {
-        key: payee::key(&offer.seller),
+        key: names::key(&offer.seller),
         name: offer.seller.clone(),
         currency: currency.clone(),
         category: OTHER,
@@ -293,4 +306,42 @@ fn build_unpaid(
         None => String::new(),
     };
     Some(record)
+}
+
+/// A supplier takes its first payment within this many days of the choice.
+pub const FIRST_PAYMENT_DAYS: i64 = 120;
+
+/// An offer that the user chose, and whose switch was not given up.
+pub struct ChosenOffer {
+    /// The id of its quote request.
+    pub quote_request: String,
+    pub category: Category,
+    pub chosen_on: Date,
+    pub stage: SwitchStage,
+    /// The seller's name or domain.
+    pub seller: String,
+    /// Whether the user typed that name. Otherwise the seller chose it.
+    pub is_typed: bool,
+    /// The `c-` id of the seller, if it is connected.
+    pub peer_id: Option<String>,
+    pub currency: String,
+    /// How often it is paid, or `None` for a purchase.
+    pub rhythm: Option<Rhythm>,
+    /// What one payment is, unless that depends on a usage which is not known.
+    pub price: Option<Decimal>,
+    /// The index in [`Books::contracts`] of the contract that it replaces.
+    pub replaces: Option<usize>,
+}
+
+/// Whether offers can come: from the market of a relay, or from a connected company.
+pub async fn has_offer_source(api: &Api, books: &Books) -> Reply<bool> {
+    if !relays::own_relays::clients(api).await?.is_empty() {
+        return Ok(true);
+    }
+
+    // Most screens ask this, so it must not read every relationship.
+    let peers = peer_cache::load_peers(api, books).await?;
+    Ok(peers.iter().any(|peer| {
+        peer.kind == Some(command::NodeKind::Company) && peer.state == command::PeerState::Paired
+    }))
 }

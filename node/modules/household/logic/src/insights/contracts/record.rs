@@ -2,7 +2,7 @@
 
 use allod_api::{AnnouncedPriceJson, ContractJson, PriceSource, addressee_id};
 use allod_finance::{Books, contracts::Contract};
-use allod_messages::insights::{contract_json, decimal_text};
+use allod_household_wording::insights::{contract_json, decimal_text};
 use allod_text::sender_names::name_key;
 use jiff::civil::Date;
 use rust_decimal::Decimal;

@@ -1,17 +1,20 @@
 //! Tests how payments, documents, offers and corrections make up a contract.
 
 use allod_api::{ContractJson, ContractPeriod, PriceSource, SwitchStage, addressee_id};
-use allod_finance::{Books, contracts::Rhythm};
+use allod_finance::Books;
 use allod_protocol::model::relay::Category;
-use allod_text::row::{Cell, Row};
+use allod_text::{
+    rhythm::Rhythm,
+    row::{Cell, Row},
+};
 use itertools::Itertools;
 use jiff::civil::Date;
 
 use super::{documents, offers::apply_offer, record::Record};
 use crate::{
     bills::contract_document::{ContractDocument, ContractDocumentKind},
-    buying::switches::ChosenOffer,
     contract_notes::ContractNote,
+    insights::contracts::offers::ChosenOffer,
 };
 
 /// All that is known about a household's contracts.

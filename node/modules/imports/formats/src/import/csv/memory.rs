@@ -5,7 +5,6 @@
 //! separately, and applies only to files in which the same sign prevails. The shape of a table of
 //! payments is therefore `LAYOUT/plus` or `LAYOUT/minus`.
 
-#[cfg(not(target_arch = "wasm32"))]
 mod file;
 
 use std::collections::BTreeMap;

@@ -3,7 +3,6 @@
 //! The libraries panic, overflow the stack or never end on some files, so the node runs this only
 //! in the sandbox.
 
-#[cfg(not(target_arch = "wasm32"))]
 mod codes;
 mod flatten;
 
@@ -23,7 +22,6 @@ use super::{
 use crate::import::limits::{DOCUMENT_TEXT_MAX_BYTES, PAGES_MAX};
 
 /// How many pages are drawn in search of a code. A payment part is on the first or the last.
-#[cfg(not(target_arch = "wasm32"))]
 const DRAWN_PAGES_MAX: usize = 2;
 
 /// Reads a PDF, and calls `on_progress` with its content so far: for the embedded invoice if there
@@ -73,7 +71,6 @@ pub(super) fn read(bytes: &[u8], on_progress: &mut dyn FnMut(DocumentContent)) {
     report(&rows, &printed);
 
     // Drawing a page takes far longer than reading its text.
-    #[cfg(not(target_arch = "wasm32"))]
     if embedded.is_none() && printed.is_empty() && !pages_with_drawings.is_empty() {
         if pages_with_drawings.len() > DRAWN_PAGES_MAX {
             pages_with_drawings.drain(DRAWN_PAGES_MAX - 1..pages_with_drawings.len() - 1);

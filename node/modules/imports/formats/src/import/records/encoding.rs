@@ -52,7 +52,6 @@ pub(super) struct RecordPrefix<'b> {
 
 impl Dictionary {
     /// Encodes the dictionary as its words in order, each after its length.
-    #[cfg(not(target_arch = "wasm32"))]
     pub(super) fn encode(&self) -> Vec<u8> {
         let mut bytes = Vec::new();
         for word in &self.words {
@@ -63,7 +62,6 @@ impl Dictionary {
 
     /// Decodes what [`Self::encode`] wrote. Returns `None` if it is malformed, exceeds the limits
     /// or has a word twice.
-    #[cfg(not(target_arch = "wasm32"))]
     pub(super) fn decode(mut bytes: &[u8]) -> Option<Self> {
         let mut words = Self::default();
         while !bytes.is_empty() {

@@ -1,13 +1,13 @@
 //! Instalments, and what is paid automatically.
 
 use allod_api::Subtype;
-
-use super::{COMPANY, Household, day, debit, due_on, further, invoice, shown};
-use crate::bills::{
+use allod_bills::{
     document::{Confirmations, Document},
-    owed::sum_up,
     transaction::Transaction,
 };
+
+use super::{COMPANY, Household, day, debit, due_on, further, invoice, shown};
+use crate::bills::owed::sum_up;
 
 /// A bill of day 0 with six instalments, 30 days apart from day 20 on. The first is the largest.
 fn planned() -> Document {

@@ -1,14 +1,14 @@
 //! What counts only after the person's answer.
 
 use allod_api::{BillState, OpenValue, Subtype};
+use allod_bills::{
+    document::{Confirmations, Document, DocumentOrigin, OtherDays},
+    transaction::Transaction,
+};
 
 use super::{COMPANY, Household, day, debit, due_on, further, invoice, shown};
 use crate::bills::{
-    document::{Confirmations, Document, DocumentOrigin, OtherDays, PAID_BY_HAND},
-    listing::readings::apply_answers,
-    owed::sum_up,
-    tests::HIS,
-    transaction::Transaction,
+    document::PAID_BY_HAND, listing::readings::apply_answers, owed::sum_up, tests::HIS,
 };
 
 fn paying(payments: Vec<Transaction>) -> Household {

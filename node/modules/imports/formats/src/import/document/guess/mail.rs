@@ -144,10 +144,6 @@ pub fn is_named_like_invoice(file_name: &str) -> bool {
 /// payment count from the bill's date, or else from `sent`. If the subject names a bill and no
 /// amount is found, the subtype is [`Subtype::Unread`], unless the mail confirms a payment. Any
 /// other mail gives empty content.
-#[cfg_attr(
-    target_arch = "wasm32",
-    expect(dead_code, reason = "a phone reads no mail")
-)]
 pub(in crate::import::document) fn guess_content(
     subject: &str,
     text: &str,

@@ -1,0 +1,14 @@
+invoices-to-pay = { $amount } à payer
+invoices-owed = { $amount } en votre faveur
+invoices-credit-note = Avoir de { $amount }
+invoices-replaced = Remplacée
+invoices-not-accepted = Pas encore acceptée
+invoices-none = Les factures que vous envoient les commerces s’affichent ici.
+invoices-save-pdf = Enregistrer le PDF
+invoices-accept = <b>Accepter les factures de { $peer } ?</b> La question n’est posée qu’une fois. Accepter ne paie rien.
+invoices-is-paid = La facture est marquée comme payée.
+invoices-is-unpaid = La facture est marquée comme non payée.
+invoices-repeated = Numéro déjà utilisé
+invoices-repeated-why = Une facture précédente porte le même numéro : celle-ci n’est pas dans votre total. Renseignez-vous auprès de l’entreprise avant de payer.
+invoices-changed = modifiée depuis sa réception
+invoices-added-later = Ajouté après la réception de cette facture : { $added }. Vérifiez auprès de l’entreprise avant de payer.

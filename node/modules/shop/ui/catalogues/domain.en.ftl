@@ -1,0 +1,15 @@
+domain-removed = You no longer have a verified website. Remove the old key from the file on your site too.
+help-admin-domain = Verify your company’s website, or show whether it’s verified
+help-admin-domain-prove = Print the file to publish on your website, and check that it’s there
+help-admin-domain-prove-name = The website, such as shop.example
+help-admin-domain-prove-new-key = Replace the key, if someone may have one of your backups and your 24 words
+help-admin-domain-remove = Remove the proof and its key; the next proof gets a new key
+domain-own-proven = Your customers see “{ $site }, checked today”. Keep this file at { $url }
+domain-own-denied = { $site } doesn’t confirm your identity yet. Publish this file at { $url }
+domain-own-unchecked = { $site } didn’t respond over HTTPS at a public address. Publish this file at { $url }
+domain-own-next = Until then, your customers may see a warning, and your counter codes may be refused. Once the file is in place, check it: allod admin domain
+domain-own-print-again = If you printed a counter code before you added this website, print it again. Only a code that names your website keeps working after a restore.
+domain-new-key = Your website has a new key. Publish the new file in place of the old one now: customers see a warning until you do.
+domain-own-outdated = The file on your website doesn’t list your current addresses. Publish this one so customers can find you after a move.
+domain-own-old-file = { $site } has an earlier version of this file. Publish this one at { $url }
+domain-remove-ask = Your customers will see a warning until you verify a website again, and you’ll need to print your counter codes again. Remove verification?

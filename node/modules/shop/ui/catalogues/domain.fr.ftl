@@ -1,0 +1,15 @@
+domain-removed = Vous n’avez plus de site vérifié. Retirez aussi l’ancienne clé de son fichier.
+help-admin-domain = Vérifier le site de votre entreprise, ou afficher s’il l’est
+help-admin-domain-prove = Afficher le fichier à publier sur votre site, et regarder s’il y est
+help-admin-domain-prove-name = Le site, par exemple shop.example
+help-admin-domain-prove-new-key = Remplacer la clé, si quelqu’un détient peut-être une de vos sauvegardes et vos 24 mots
+help-admin-domain-remove = Retirer la preuve et sa clé ; la prochaine preuve aura une nouvelle clé
+domain-own-proven = Vos clients voient « { $site }, vérifié aujourd’hui ». Laissez ce fichier à l’adresse { $url }
+domain-own-denied = { $site } ne confirme pas encore votre identité. Publiez ce fichier à l’adresse { $url }
+domain-own-unchecked = { $site } n’a pas répondu en HTTPS à une adresse publique. Publiez ce fichier à l’adresse { $url }
+domain-own-next = D’ici là, vos clients peuvent voir un avertissement, et vos codes de comptoir peuvent être refusés. Une fois le fichier en place, vérifiez : allod admin domain
+domain-own-print-again = Si vous avez imprimé un code de comptoir avant d’ajouter ce site, réimprimez-le. Seul un code qui nomme votre site reste valable après une restauration.
+domain-new-key = Votre site a une nouvelle clé. Publiez sans attendre le nouveau fichier à la place de l’ancien : d’ici là, vos clients voient un avertissement.
+domain-own-outdated = Le fichier de votre site ne donne pas vos adresses actuelles. Publiez celui-ci, pour que vos clients vous retrouvent après un déménagement.
+domain-own-old-file = { $site } publie une ancienne version de ce fichier. Publiez celle-ci à l’adresse { $url }
+domain-remove-ask = Vos clients verront un avertissement tant que vous n’aurez pas fait vérifier un site, et vous devrez réimprimer vos codes de comptoir. Retirer la preuve ?

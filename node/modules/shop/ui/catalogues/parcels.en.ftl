@@ -1,0 +1,39 @@
+parcel-moved = The address has changed since the order. Throw away any earlier label, and check the shipping price.
+parcel-phone = Phone: { $value }
+parcel-email = Email: { $value }
+parcel-name-recipient = Before you hand it over, repeat this with --for and one of these names: { $names }.
+parcel-give-back-how = Once it’s delivered: allod parcel { $code } --give-back
+parcel-given-back = You gave the address back. The customer is told.
+parcel-ended-before = That loan had already ended.
+help-parcel = Turn the parcel code of a web order into its label
+help-parcel-code = The parcel code, or the order’s whole street line in quotation marks
+help-parcel-order = The order’s number, which the customer reads. A code serves one order
+help-parcel-recipient = Your carrier’s name, or invoice. The customer is told that you handed it over
+help-parcel-corrects = The number that you mistyped for this code. --order takes its place
+help-parcel-give-back = Give the address back, once the order is delivered
+parcel-advice = What to do: { $advice }.
+parcel-of-order = Order { $order }, parcel code { $code }
+parcel-of-web-order = Web order, parcel code { $code }
+parcel-open-orders = { $count ->
+    [one] An address for a web order
+   *[other] Addresses for { $count } web orders
+}
+parcel-was-invoiced = Copied for the invoice.
+parcel-only-by-code = This customer lends addresses only for web orders. Each order’s parcel code gives its label.
+parcel-title = Web order
+parcel-code = Parcel code
+parcel-order = Order number
+parcel-get-label = Get the label
+parcel-is-other = Both have it: ask the customer
+parcel-is-typo = { $served } was a typo: correct it
+parcel-order-title = Order { $order }
+parcel-lent = Lent for this order,
+parcel-for-invoice = For the invoice. Send it only to this address, since a stranger may have typed the code.
+parcel-print-for = Print for { $name }
+parcel-copy-for-invoice = Copy for the invoice
+parcel-back-to-order = Back to the order
+parcel-told = The customer is told. Don’t paste the address into your website.
+parcel-no-carrier = Delivering it yourself?
+parcel-delivered = Delivered?
+parcel-give-back-lead = For another label after this, the customer has to be asked.
+parcel-give-back = Give the address back

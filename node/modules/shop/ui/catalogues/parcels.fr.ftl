@@ -1,0 +1,39 @@
+parcel-moved = L’adresse a changé depuis la commande. Jetez toute étiquette antérieure et vérifiez les frais de port.
+parcel-phone = Téléphone : { $value }
+parcel-email = E-mail : { $value }
+parcel-name-recipient = Avant de la transmettre, relancez avec --for et l’un de ces noms : { $names }.
+parcel-give-back-how = Après la livraison : allod parcel { $code } --give-back
+parcel-given-back = Vous avez rendu l’adresse. Le client en est informé.
+parcel-ended-before = Ce prêt était déjà terminé.
+help-parcel = Obtenir l’étiquette d’une commande en ligne à partir de son code colis
+help-parcel-code = Le code colis, ou toute la rue de la commande entre guillemets
+help-parcel-order = Le numéro de la commande, que le client verra. Un code sert pour une seule commande
+help-parcel-recipient = Le nom de votre transporteur, ou invoice pour la facture. Le client est informé de cette remise
+help-parcel-corrects = Le numéro mal saisi pour ce code. --order le remplace
+help-parcel-give-back = Rendre l’adresse, une fois la commande livrée
+parcel-advice = Que faire : { $advice }.
+parcel-of-order = Commande { $order }, code colis { $code }
+parcel-of-web-order = Commande en ligne, code colis { $code }
+parcel-open-orders = { $count ->
+    [one] Une adresse pour une commande en ligne
+   *[other] Des adresses pour { $count } commandes en ligne
+}
+parcel-was-invoiced = Copié pour la facture.
+parcel-only-by-code = Ce client ne prête d’adresse que pour ses commandes en ligne. Le code colis de chacune donne son étiquette.
+parcel-title = Commande en ligne
+parcel-code = Code colis
+parcel-order = Numéro de commande
+parcel-get-label = Obtenir l’étiquette
+parcel-is-other = Les deux le portent : demander au client
+parcel-is-typo = { $served } était une faute : corriger
+parcel-order-title = Commande { $order }
+parcel-lent = Prêtée pour cette commande,
+parcel-for-invoice = Pour la facture. Ne l’envoyez qu’à cette adresse : un inconnu a pu saisir le code.
+parcel-print-for = Imprimer pour { $name }
+parcel-copy-for-invoice = Copier pour la facture
+parcel-back-to-order = Retour à la commande
+parcel-told = Le client en est informé. Ne collez pas l’adresse dans votre site.
+parcel-no-carrier = Vous livrez vous-même ?
+parcel-delivered = Commande livrée ?
+parcel-give-back-lead = Ensuite, il faudra l’accord du client pour toute nouvelle étiquette.
+parcel-give-back = Rendre l’adresse

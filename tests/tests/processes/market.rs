@@ -1,0 +1,3 @@
+//! The end-to-end tests of the market.
+
+pub mod buying;
