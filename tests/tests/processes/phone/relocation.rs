@@ -16,7 +16,10 @@ fn other_phone(counter: &Counter, habits: u8) -> Browser {
 }
 
 fn imitate_iphone(phone: &Browser, is_installed: bool) {
-    let source = format!("navigator.standalone = {is_installed}; delete self.PushManager");
+    let source = format!(
+        "navigator.standalone = {is_installed}; delete self.PushManager; \
+         Object.defineProperty(navigator, 'maxTouchPoints', {{ value: 5 }})"
+    );
     phone.devtools(
         "Page.addScriptToEvaluateOnNewDocument",
         json!({ "source": source }),
